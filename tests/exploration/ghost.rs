@@ -3,7 +3,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use dynamo_core::{Boot, CausalContext, Dot, RequestId, Sibling, Versions};
+use dynamo_core::clock::{CausalContext, Dot};
+use dynamo_core::{Boot, RequestId, Sibling, Versions};
 
 /// A set of writes, a bit for each: every put can be taken twice, by two processes.
 pub type Events = u16;

@@ -2,10 +2,10 @@
 
 use std::fmt::Debug;
 
-use dynamo_core::{
-    Boot, Config, CoordinatorChoice, Effects, Input, LocalTime, Membership, Node, Ring, Shared,
-};
-use dynamo_sim::Actor;
+use dynamo_core::config::CoordinatorChoice;
+use dynamo_core::membership::Membership;
+use dynamo_core::{Boot, Config, Effects, Input, LocalTime, Node, Ring, Shared};
+use dynamo_sim::world::Actor;
 use stateright::{Checker, HasDiscoveries, Model};
 
 use crate::ghost::{FRESH, KNOWN};

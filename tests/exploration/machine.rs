@@ -4,12 +4,14 @@ use std::collections::{BTreeSet, VecDeque};
 use std::fmt::{self, Debug};
 use std::sync::Arc;
 
-use dynamo_core::node::gossip::News;
+use dynamo_core::id::{Task, TaskKind};
+use dynamo_core::membership::Membership;
+use dynamo_core::message::News;
 use dynamo_core::{
-    Boot, Change, Config, Effect, Effects, Engine, Input, Key, LocalTime, Membership, Message,
-    NodeId, Operation, Outcome, Ring, Slot, Task, TaskKind, Ticket, Timer, Versions,
+    Boot, Change, Config, Effect, Effects, Engine, Input, Key, LocalTime, Message, NodeId,
+    Operation, Outcome, Ring, Slot, Ticket, Timer, Versions,
 };
-use dynamo_sim::Actor;
+use dynamo_sim::world::Actor;
 
 use crate::state::{NODES, Packet, Shared, digest_of};
 

@@ -14,8 +14,9 @@ mod world;
 use std::env;
 use std::fmt::Debug;
 
-use dynamo_core::{Config, CoordinatorChoice, Effects, Input, Message, Node};
-use dynamo_sim::Actor;
+use dynamo_core::config::CoordinatorChoice;
+use dynamo_core::{Config, Effects, Input, Message, Node};
+use dynamo_sim::world::Actor;
 use dynamo_tests::planted::hints::ForgetsHints;
 use dynamo_tests::planted::reads::AnswersNothing;
 use dynamo_tests::planted::replicas::ThrowsAway;

@@ -2,12 +2,11 @@
 
 use std::fmt::Debug;
 
-use dynamo_core::node::get::GetOutcome;
-use dynamo_core::node::put::PutOutcome;
+use dynamo_core::message::{GetOutcome, PutOutcome};
 use dynamo_core::{
     Boot, ContextToken, Key, Message, NodeId, Operation, Outcome, RequestId, Versions,
 };
-use dynamo_sim::Actor;
+use dynamo_sim::world::Actor;
 use stateright::Property;
 
 use crate::ghost::{DROPPED_RIGHTLY, ENDS_ONCE, Events, FRESH, Ghost, KNOWN, ONE_NAME};

@@ -8,7 +8,8 @@ use std::hash::{Hash, Hasher};
 use std::ops::Deref;
 use std::sync::Arc;
 
-use dynamo_core::{ClientId, ContextToken, Endpoint, Message, RequestId, Subject};
+use dynamo_core::id::Subject;
+use dynamo_core::{ClientId, ContextToken, Endpoint, Message, RequestId};
 use twox_hash::XxHash64;
 
 use crate::ghost::{Events, Ghost};

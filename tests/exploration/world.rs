@@ -4,13 +4,12 @@ use std::collections::BTreeMap;
 use std::fmt::Debug;
 use std::sync::{Arc, RwLock};
 
-use dynamo_core::node::get::Get;
-use dynamo_core::node::put::{Hop, Put};
+use dynamo_core::message::{Get, Hop, Put};
 use dynamo_core::{
     ClientId, Config, Endpoint, Key, Member, Message, NodeId, NotFound, RequestId, Ring, Strategy,
     Strictness, Value,
 };
-use dynamo_sim::Actor;
+use dynamo_sim::world::Actor;
 use stateright::{Model, Property};
 
 use crate::ghost::Ghost;

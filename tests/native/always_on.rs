@@ -3,7 +3,9 @@
 use std::fmt::Write;
 
 use dynamo_core::collections::{Map, Set};
-use dynamo_core::{Endpoint, Fact, Key, MessageKind, RequestId, Subject};
+use dynamo_core::id::Subject;
+use dynamo_core::message::MessageKind;
+use dynamo_core::{Endpoint, Fact, Key, RequestId};
 use dynamo_sim::account::Account;
 use dynamo_sim::chance::Seed;
 use dynamo_sim::trace::{Access, Ended, Started};

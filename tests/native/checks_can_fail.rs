@@ -4,13 +4,15 @@ use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicU64, Ordering};
 
 use dynamo_check::Checks;
+use dynamo_core::clock::Dot;
 use dynamo_core::{
-    BadChange, Boot, Config, Dot, Duration, Effect, Effects, Input, LocalTime, Node, NodeId,
-    Outcome, Ring, Shared, Versions,
+    BadChange, Boot, Config, Duration, Effect, Effects, Input, LocalTime, Node, NodeId, Outcome,
+    Ring, Shared, Versions,
 };
-use dynamo_lab::judge_with;
+use dynamo_lab::judge::judge_with;
 use dynamo_sim::trace::Refused;
-use dynamo_sim::{Actor, Script, Status, TraceEvent, World};
+use dynamo_sim::world::{Actor, World};
+use dynamo_sim::{Script, Status, TraceEvent};
 use dynamo_tests::planted::Wrapped;
 use dynamo_tests::planted::hints::DropsHints;
 use dynamo_tests::planted::members::{
@@ -232,12 +234,12 @@ impl Actor for RemembersOtherPlays {
 #[test]
 fn determinism_notices_a_node_that_remembers_other_plays() {
     let script: Script = SCRIPT.parse().expect("a script");
-    let verdict = dynamo_lab::judge_with::<RemembersOtherPlays>(&script);
+    let verdict = dynamo_lab::judge::judge_with::<RemembersOtherPlays>(&script);
     let finding = verdict.violation().expect("a violation");
     assert_eq!(finding.check, "determinism");
     // The first timer of the first node is the first thing that differs.
     assert_eq!(finding.guilty.len(), 1);
-    let mut trace = dynamo_sim::Trace::default();
+    let mut trace = dynamo_sim::trace::Trace::default();
     World::new(&script, &mut trace).run_until(script.horizon(), &mut trace);
     let first = trace.iter().find(|(_, it)| matches!(it.event, TraceEvent::TimerArmed { .. }));
     assert_eq!(first.map(|(id, _)| id), finding.guilty.first().copied());

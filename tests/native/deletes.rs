@@ -4,8 +4,9 @@ use std::collections::BTreeSet;
 
 use dynamo_core::{Fact, NodeId};
 use dynamo_lab::judge;
-use dynamo_sim::trace::Ended;
-use dynamo_sim::{EventId, Record, Recorder, Run, Script, Status, TraceEvent, World, swarm};
+use dynamo_sim::trace::{Ended, EventId, Record, Recorder};
+use dynamo_sim::world::World;
+use dynamo_sim::{Run, Script, Status, TraceEvent, swarm};
 
 fn play(text: &str) -> Run {
     let script: Script = text.parse().expect("a script");

@@ -38,7 +38,7 @@ fn inv_f3_no_promise_rests_on_a_detector() {
     for seed in dynamo_seeds::seeds(150) {
         for detector in ["contrary", "erratic"] {
             let mut script = dynamo_sim::swarm::script(seed);
-            let all = dynamo_core::Detector::ALL;
+            let all = dynamo_core::config::Detector::ALL;
             let chosen = all.into_iter().find(|it| it.to_string() == detector).expect("a detector");
             script.setup.config.detector = chosen;
             let verdict = dynamo_lab::judge(&script);

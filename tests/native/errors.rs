@@ -2,11 +2,13 @@
 
 use std::error::Error;
 
+use dynamo_core::quorum::Quorum;
 use dynamo_core::storage::Broken;
-use dynamo_core::{ContextToken, Key, Quorum, Ring, Slot, Store, Strategy};
+use dynamo_core::{ContextToken, Key, Ring, Slot, Store, Strategy};
 use dynamo_scene::stage::NoCut;
-use dynamo_sim::link::{self, Link};
-use dynamo_sim::{BranchError, ParseError};
+use dynamo_sim::ParseError;
+use dynamo_sim::history::link::Link;
+use dynamo_sim::history::{BranchError, link};
 
 fn message(error: impl Error + 'static) -> String {
     Box::<dyn Error>::from(error).to_string()

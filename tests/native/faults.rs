@@ -1,7 +1,9 @@
 //! What the world can inflict, fault by fault (F1 to F22): each does what it says, is seen in the
 //! view, and breaks no promise that the protocol makes.
 
-use dynamo_core::{BadContext, Key, NodeId, Refusal, Versions};
+use dynamo_core::effect::Refusal;
+use dynamo_core::wire::BadContext;
+use dynamo_core::{Key, NodeId, Versions};
 use dynamo_sim::machine::MachineState;
 use dynamo_sim::trace::{Ended, Loss};
 use dynamo_sim::transcript::refused;
@@ -53,7 +55,7 @@ fn refusals(run: &Run) -> Vec<String> {
 }
 
 fn arrivals(run: &Run, from: u64, to: u64) -> usize {
-    let within = |record: &dynamo_sim::Record| {
+    let within = |record: &dynamo_sim::trace::Record| {
         (from..to).contains(&record.moment.time.as_micros())
             && matches!(record.event, TraceEvent::MessageArrived { .. })
     };
@@ -88,7 +90,7 @@ fn f3_copies_come_up_to_a_minute_late_and_change_nothing() {
 fn f1_a_message_that_is_delivered_by_hand_arrives_at_once_and_whatever_chance_says() {
     let put = "at 1s c1.1 put k \"a\" via n1\n";
     let sent = |run: &Run, at: u64| {
-        let kind = |record: &dynamo_sim::Record| match &record.event {
+        let kind = |record: &dynamo_sim::trace::Record| match &record.event {
             TraceEvent::MessageArrived { sent } => Some(run.trace().message(*sent)?.0.to_string()),
             _ => None,
         };
@@ -288,7 +290,7 @@ fn f12_timers_of_a_paused_process_fire_late_and_a_crash_ends_the_pause() {
          at 22s crash n1\nat 23s restart n1\nuntil 40s\n",
     );
     let fired = |from: u64, to: u64| {
-        let of_n1 = |record: &dynamo_sim::Record| {
+        let of_n1 = |record: &dynamo_sim::trace::Record| {
             (from..to).contains(&record.moment.time.as_micros())
                 && matches!(record.event, TraceEvent::TimerFired { node: NodeId(1), .. })
         };

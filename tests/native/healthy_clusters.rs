@@ -1,9 +1,10 @@
 //! Requests succeed through every kind of node while the membership changes, and replicas must
 //! converge soon however many keys there are.
 
+use dynamo_core::clock::Dot;
 use dynamo_core::merkle::Below;
-use dynamo_core::node::sync::Found;
-use dynamo_core::{Dot, Effect, Effects, Fact, Input, Message, Operation, Slot, Store, Versions};
+use dynamo_core::message::Found;
+use dynamo_core::{Effect, Effects, Fact, Input, Message, Operation, Slot, Store, Versions};
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{Run, Script, Status, TraceEvent, swarm};
 use dynamo_tests::planted::{Later, Tamper, Wrapped};
@@ -49,7 +50,7 @@ fn assert_served(script: Script) -> Run {
 fn assert_caught<T: Tamper>(checks: &[&str], script: &Script) {
     assert_eq!(dynamo_lab::judge(script).violation(), None);
     for check in checks {
-        assert!(dynamo_lab::violates_with::<Wrapped<T>>(script, check), "{check}\n{script}");
+        assert!(dynamo_lab::judge::violates_with::<Wrapped<T>>(script, check), "{check}\n{script}");
     }
 }
 
@@ -153,7 +154,7 @@ impl Tamper for NeverRedoesATransfer {
         {
             let mut history = (*news.history).clone();
             for (stamp, entry) in news.history.iter() {
-                if let dynamo_core::Stage::Agreed(given) = &entry.stage {
+                if let dynamo_core::membership::Stage::Agreed(given) = &entry.stage {
                     given.keys().for_each(|node| history.give(*stamp, *node, 1));
                 }
             }

@@ -6,8 +6,12 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use dynamo_check::unmet;
-use dynamo_core::{EngineKind, Versioning};
-use dynamo_lab::{Coverage, failure, failure_with, judge, judge_with};
+use dynamo_core::Versioning;
+use dynamo_core::storage::EngineKind;
+use dynamo_lab::coverage::Coverage;
+use dynamo_lab::failure::{failure, failure_with};
+use dynamo_lab::judge;
+use dynamo_lab::judge::judge_with;
 use dynamo_sim::script::SETTINGS;
 use dynamo_sim::{Finding, Script, Setup, Status, swarm};
 use dynamo_tests::planted::Wrapped;

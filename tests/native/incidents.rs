@@ -36,7 +36,7 @@ fn play(text: &str) -> Run {
 fn assert_caught<T: Tamper>(check: &str, text: &str) {
     let script = script(text);
     assert_eq!(dynamo_lab::judge(&script).violation(), None, "{script}");
-    let findings = dynamo_lab::judge_with::<Wrapped<T>>(&script).findings;
+    let findings = dynamo_lab::judge::judge_with::<Wrapped<T>>(&script).findings;
     let found = findings.iter().find(|it| it.check == check).expect("a check");
     assert_eq!(found.status, Status::Violated, "{found}\n{script}");
 }

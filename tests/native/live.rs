@@ -1,7 +1,9 @@
 //! What changes while a run goes on: every setting is a line of the script, nodes that run follow at
 //! once, nodes that start later start with it, and no promise is broken by it.
 
-use dynamo_core::{Detector, Duration, Interval, Knob, NodeId, Shared, Timer};
+use dynamo_core::config::Detector;
+use dynamo_core::knob::{Interval, Knob};
+use dynamo_core::{Duration, NodeId, Shared, Timer};
 use dynamo_sim::script::{COMMANDS, FIELDS, Line, Setting, Trigger};
 use dynamo_sim::trace::Ended;
 use dynamo_sim::view::{NodeView, Settings};

@@ -6,13 +6,13 @@ mod search;
 use std::fmt::Write;
 
 use dynamo_check::{findings, unmet};
-use dynamo_core::{Fact, Member, MessageKind, Node, NodeId, Ring, Shared, Strategy};
+use dynamo_core::message::MessageKind;
+use dynamo_core::{Fact, Member, Node, NodeId, Ring, Shared, Strategy};
 use dynamo_sim::chance::Seed;
-use dynamo_sim::trace::Ended;
+use dynamo_sim::trace::{Ended, EventId, Record, Recorder};
 use dynamo_sim::view::RequestView;
-use dynamo_sim::{
-    EventId, Moment, Record, Recorder, Run, Script, Status, Time, TraceEvent, View, World,
-};
+use dynamo_sim::world::World;
+use dynamo_sim::{Moment, Run, Script, Status, Time, TraceEvent, View};
 
 fn play(text: &str) -> (Run, View) {
     let script: Script = text.parse().expect("a script");

@@ -3,9 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use dynamo_check::{findings, unmet};
+use dynamo_core::id::Subject;
 use dynamo_core::{
-    Endpoint, Fact, Key, Message, NodeId, Operation, Outcome, RequestId, Store, Subject,
-    Versioning, Versions,
+    Endpoint, Fact, Key, Message, NodeId, Operation, Outcome, RequestId, Store, Versioning,
+    Versions,
 };
 use dynamo_sim::trace::DiskFault;
 use dynamo_sim::{Moment, Run, Status, Time, TraceEvent, View, swarm};

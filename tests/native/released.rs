@@ -13,10 +13,8 @@ mod stores;
 
 use dynamo_core::{Change, ClientId, Duration, Endpoint, Key, NodeId, RequestId, Value, Zone};
 use dynamo_samples::sample;
-use dynamo_sim::script::{
-    Command, ContextChoice, OperationCommand, OperationKind, Pattern, Rate, Trigger,
-};
-use dynamo_sim::{Moment, Script, Time};
+use dynamo_sim::script::{ContextChoice, OperationCommand, OperationKind, Pattern, Rate, Trigger};
+use dynamo_sim::{Command, Moment, Script, Time};
 
 fn script(path: &str) -> Script {
     sample(path).parse()

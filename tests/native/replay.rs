@@ -32,8 +32,8 @@ fn playing_in_slices_leaves_the_same_bytes_as_playing_at_once() {
     for transcript in transcripts() {
         let script = transcript.script();
         let whole = Run::new(script.clone());
-        let mut trace = dynamo_sim::Trace::default();
-        let mut world = dynamo_sim::World::new(&script, &mut trace);
+        let mut trace = dynamo_sim::trace::Trace::default();
+        let mut world = dynamo_sim::world::World::new(&script, &mut trace);
         let mut time = 0;
         while time < script.horizon().as_micros() {
             time = (time + 70_001).min(script.horizon().as_micros());
@@ -184,7 +184,7 @@ fn a_view_from_a_checkpoint_is_the_view_from_the_start() {
 #[test]
 fn findings_reached_by_jumping_are_those_reached_in_order() {
     let run = Run::new(long_run(900));
-    let mut jumping = dynamo_check::CheckCursor::new(run.script());
+    let mut jumping = dynamo_check::cursor::CheckCursor::new(run.script());
     for thousandth in [999, 120, 640, 5, 381, 380, 640, 1_000] {
         let at = Moment::at(Time(12_000 * thousandth));
         // Part by part, as the page does it.

@@ -133,7 +133,7 @@ fn every_script_keyword_is_documented() {
     let text = read("docs/formats.md");
     let commands = dynamo_sim::script::COMMANDS.iter().map(|command| command.name);
     let fields = dynamo_sim::script::FIELDS.iter().map(|field| field.name);
-    let kinds = dynamo_core::MessageKind::ALL.map(|kind| kind.name());
+    let kinds = dynamo_core::message::MessageKind::ALL.map(|kind| kind.name());
     for word in commands.chain(fields).chain(kinds).chain(dynamo_core::Fact::NAMES) {
         let is_explained = [' ', '`'].iter().any(|end| text.contains(&format!("`{word}{end}")));
         assert!(is_explained, "{word} is missing");

@@ -1,7 +1,7 @@
 //! Textbook rings: chosen token and key positions, and display names.
 
-use dynamo_core::ring::RingCopy;
-use dynamo_core::{Key, NodeId, Position, Ring, Strategy};
+use dynamo_core::ring::{Position, RingCopy};
+use dynamo_core::{Key, NodeId, Ring, Strategy};
 use dynamo_sim::history::Saved;
 use dynamo_sim::history::link::Link;
 use dynamo_sim::script::FIELDS;
@@ -92,7 +92,7 @@ fn anti_entropy_and_client_libraries_use_chosen_positions() {
         let run = Run::new(script(&setup, lines));
         assert_eq!(holders(&run, "K", 30_000), replicas);
         let view = run.view_at(Moment::at(Time(900_000)));
-        let rows = dynamo_sim::trace::transcript::rows(run.trace(), view.moment.time);
+        let rows = dynamo_sim::transcript::rows(run.trace(), view.moment.time);
         let reads = rows.iter().filter(|row| row.what.starts_with("read "));
         assert_eq!(reads.count(), 2, "the library asks the two replicas and no other node");
     }

@@ -1,8 +1,10 @@
 //! A run that reaches a limit says so, and no check claims that it is `ok`.
 
+use dynamo_lab::experiment::Experiment;
+use dynamo_lab::judge;
 use dynamo_lab::picture::picture;
+use dynamo_lab::questions::Shows;
 use dynamo_lab::study::Study;
-use dynamo_lab::{Experiment, Shows, judge};
 use dynamo_sim::world::{Limit, MAX_RECORDS};
 use dynamo_sim::{Run, Script, Status};
 

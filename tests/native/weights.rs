@@ -7,11 +7,11 @@ use std::ops::Range;
 
 use dynamo_check::Checks;
 use dynamo_core::Node;
-use dynamo_sim::timeline::MAX_BYTES;
-use dynamo_sim::trace::KEPT_BYTES;
+use dynamo_sim::history::run::MAX_BYTES;
+use dynamo_sim::trace::{EventId, KEPT_BYTES, Trace};
 use dynamo_sim::transcript::transcript;
-use dynamo_sim::world::MAX_RECORDS;
-use dynamo_sim::{EventId, Run, Script, Status, Trace, View, World};
+use dynamo_sim::world::{MAX_RECORDS, World};
+use dynamo_sim::{Run, Script, Status, View};
 use dynamo_tests::long_run;
 use stats_alloc::{INSTRUMENTED_SYSTEM, Region, StatsAlloc};
 

@@ -2,7 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use dynamo_core::{Message, MessageKind, wire};
+use dynamo_core::message::MessageKind;
+use dynamo_core::{Message, wire};
 use dynamo_sim::{Run, TraceEvent};
 
 #[test]

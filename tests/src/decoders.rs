@@ -8,12 +8,15 @@ use std::fmt::Debug;
 use std::path::{Path, PathBuf};
 use std::{fs, str};
 
+use dynamo_core::storage::{EngineKind, Recovery};
+use dynamo_core::wire::Hash;
 use dynamo_core::{
-    Boot, Config, ContextToken, Engine, EngineKind, Hash, LocalTime, Message, NodeId, Operation,
-    Outcome, Recovery, Ring, Slot, Versions, wire,
+    Boot, Config, ContextToken, Engine, LocalTime, Message, NodeId, Operation, Outcome, Ring, Slot,
+    Versions, wire,
 };
-use dynamo_sim::link::Link;
-use dynamo_sim::{Saved, Script};
+use dynamo_sim::Script;
+use dynamo_sim::history::Saved;
+use dynamo_sim::history::link::Link;
 use twox_hash::XxHash64;
 
 /// One way in.

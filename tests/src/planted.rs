@@ -14,13 +14,17 @@ pub mod writes;
 
 use std::collections::BTreeMap;
 
-use dynamo_core::node::put::{Write, WriteAck};
+use dynamo_core::clock::{CausalContext, Dot};
+use dynamo_core::membership::Membership;
+use dynamo_core::message::{Write, WriteAck};
 use dynamo_core::{
-    Boot, CausalContext, Config, Dot, Effect, Effects, Endpoint, Input, LocalTime, Membership,
-    Message, Node, NodeId, Operation, Outcome, Ring, Shared, Sibling, Slot, Ticket, Versions, wire,
+    Boot, Config, Effect, Effects, Endpoint, Input, LocalTime, Message, Node, NodeId, Operation,
+    Outcome, Ring, Shared, Sibling, Slot, Ticket, Versions, wire,
 };
-use dynamo_lab::{Failure, small_with, violates_with};
-use dynamo_sim::{Actor, Script};
+use dynamo_lab::failure::{Failure, small_with};
+use dynamo_lab::judge::violates_with;
+use dynamo_sim::Script;
+use dynamo_sim::world::Actor;
 
 /// A node and what its wrapper changes.
 #[derive(Clone, Debug)]

@@ -1,18 +1,18 @@
 //! Adapters turn outside events into actions: the URL, files, a reload, `window.dynamo`.
 
-pub mod address;
-pub mod animation;
-pub mod api;
-pub mod article;
-pub mod clock;
-pub mod embed_code;
-pub mod files;
-pub mod history;
-pub mod library;
-pub mod package;
-pub mod pictures;
-pub mod reload;
+pub(crate) mod address;
+mod animation;
+pub(crate) mod api;
+pub(crate) mod article;
+pub(crate) mod clock;
+pub(crate) mod embed_code;
+pub(crate) mod files;
+pub(crate) mod history;
+pub(crate) mod library;
+pub(crate) mod package;
+pub(crate) mod pictures;
+pub(crate) mod reload;
 mod standalone;
-pub mod translation;
-pub mod trap;
-pub mod upkeep;
+mod translation;
+pub(crate) mod trap;
+pub(crate) mod upkeep;

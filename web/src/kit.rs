@@ -1,13 +1,13 @@
 //! Components and hooks that know nothing of runs: fields, dialogs, shapes as SVG.
 
-pub mod dialog;
-pub mod fields;
-pub mod hooks;
-pub mod icons;
-pub mod pane;
-pub mod prelude;
-pub mod scheduler;
-pub mod shapes;
-pub mod tabs;
-pub mod tag;
-pub mod text;
+pub(crate) mod dialog;
+pub(crate) mod fields;
+pub(crate) mod hooks;
+pub(crate) mod icons;
+pub(crate) mod pane;
+pub(crate) mod prelude;
+pub(crate) mod scheduler;
+pub(crate) mod shapes;
+pub(crate) mod tabs;
+pub(crate) mod tag;
+pub(crate) mod text;

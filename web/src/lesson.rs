@@ -1,18 +1,18 @@
 //! Lessons: their text beside the ring, one step at a time.
 
-pub mod earlier_work;
+pub(crate) mod earlier_work;
 mod ending;
-pub mod feedback;
-pub mod glossary;
-pub mod grading;
-pub mod hand_in;
+pub(crate) mod feedback;
+pub(crate) mod glossary;
+pub(crate) mod grading;
+pub(crate) mod hand_in;
 mod help;
 mod interlude;
-pub mod onward;
+pub(crate) mod onward;
 mod options;
-pub mod practice;
-pub mod problem;
-pub mod score;
-pub mod slide;
-pub mod step;
-pub mod text;
+pub(crate) mod practice;
+pub(crate) mod problem;
+pub(crate) mod score;
+pub(crate) mod slide;
+pub(crate) mod step;
+pub(crate) mod text;

@@ -10,20 +10,36 @@
 //! | `state` | hooks that connect components to `dynamo-session` |
 //! | `platform`, `words` | storage, theme, iframe messages; values as text |
 //! | `kit` | fields, dialogs, hooks |
-pub mod adapters;
-pub mod kit;
-pub mod lesson;
-pub mod page;
-pub mod panels;
-pub mod parts;
-pub mod platform;
-pub mod stage;
-pub mod state;
-pub mod timeline;
-pub mod views;
-pub mod words;
+#![deny(unreachable_pub)]
 
-pub use page::App;
+mod adapters;
+mod kit;
+mod lesson;
+mod page;
+mod panels;
+mod parts;
+mod platform;
+mod stage;
+mod state;
+mod timeline;
+mod views;
+mod words;
+
+pub use adapters::api::Dynamo;
+pub use panels::laboratory::runner::run_batch;
+
+/// Renders the page or the embed.
+pub fn start() {
+    // The laboratory's workers load this module too.
+    if web_sys::window().is_none() {
+        return;
+    }
+    adapters::trap::set();
+    kit::scheduler::flush_on_input();
+    // Otherwise the first frame shows a page that has neither measured itself nor any listeners.
+    kit::scheduler::flush_soon();
+    yew::Renderer::<page::App>::new().render();
+}
 
 /// Rendering a frame allocates thousands of times. This allocator is faster than the default one.
 #[cfg(target_family = "wasm")]
@@ -34,5 +50,6 @@ static MEMORY: talc::wasm::WasmDynamicTalc = talc::wasm::new_wasm_dynamic_alloca
 extern crate self as dynamo_web;
 
 #[cfg(test)]
+#[allow(unreachable_pub, reason = "the tests of two crates share a driver")]
 #[path = "../tests/main.rs"]
 mod integration;

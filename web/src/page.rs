@@ -45,7 +45,7 @@ use paper::Paper;
 
 /// The whole page, or the part of it that stands in a page of somebody else.
 #[component]
-pub fn App() -> Html {
+pub(crate) fn App() -> Html {
     let (session, dispatch) = use_session(address::session);
     trap::use_script(&session.document.run);
     let pictured = session.poster().map_or_else(|| session.clone(), Rc::new);

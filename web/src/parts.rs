@@ -1,19 +1,20 @@
 //! Nodes, keys, requests, versions and times as they look in every panel. A press selects them.
 
 mod abridged;
-pub mod choices;
-pub mod enlarge;
-pub mod reading;
+pub(crate) mod choices;
+pub(crate) mod enlarge;
+pub(crate) mod reading;
 mod term;
 mod value;
 
 use std::fmt::Display;
 
 use dynamo_core::{Key, NodeId, RequestId, Versions};
+use dynamo_scene::excerpt;
 use dynamo_scene::letters::hue;
+use dynamo_scene::pick::Pick;
 use dynamo_scene::replicas::{Notation, merged};
 use dynamo_scene::words::instant;
-use dynamo_scene::{Pick, excerpt};
 use dynamo_session::session::{Action, Explain, Select};
 use dynamo_session::shown::Shown;
 use dynamo_session::shown::phrase::{Part, Phrase};
@@ -25,17 +26,18 @@ use yew::prelude::*;
 use crate::kit::tag;
 use crate::kit::text::text;
 use crate::state::store::Dispatch;
-pub use abridged::Abridged;
-pub use term::Term;
-pub use value::{Chip, FullValue, stored_value};
+pub(crate) use abridged::Abridged;
+pub(crate) use term::Term;
+use value::stored_value;
+pub(crate) use value::{Chip, FullValue};
 
 /// A time in milliseconds.
-pub fn time(time: Time) -> Html {
+pub(crate) fn time(time: Time) -> Html {
     html! { <span class="time">{ instant(time) }</span> }
 }
 
 /// A version as a chip with its name and value.
-pub fn chip(shown: &Shown, key: &Key, put: RequestId) -> Html {
+pub(crate) fn chip(shown: &Shown, key: &Key, put: RequestId) -> Html {
     match look(shown, key, put) {
         Some(look) => look.with_put(&shown.view, put, &excerpt::values(&shown.view, key)),
         None => {
@@ -46,7 +48,13 @@ pub fn chip(shown: &Shown, key: &Key, put: RequestId) -> Html {
 
 /// A version with its value as it was typed, in about `most` characters. A longer one keeps its
 /// start and what tells it from its siblings.
-pub fn typed(shown: &Shown, key: &Key, put: RequestId, siblings: &[&str], most: usize) -> Html {
+pub(crate) fn typed(
+    shown: &Shown,
+    key: &Key,
+    put: RequestId,
+    siblings: &[&str],
+    most: usize,
+) -> Html {
     match (look(shown, key, put), shown.value(put)) {
         (Some(look), Some(value)) if !value.is_empty() => look.with_typed(&value, siblings, most),
         _ => chip(shown, key, put),
@@ -54,7 +62,7 @@ pub fn typed(shown: &Shown, key: &Key, put: RequestId, siblings: &[&str], most: 
 }
 
 /// A version as a chip with its name alone.
-pub fn version(shown: &Shown, key: &Key, put: RequestId) -> Html {
+pub(crate) fn version(shown: &Shown, key: &Key, put: RequestId) -> Html {
     match look(shown, key, put) {
         Some(look) => look.with(html! {}),
         None => {
@@ -74,7 +82,7 @@ fn look(shown: &Shown, key: &Key, put: RequestId) -> Option<Chip> {
 }
 
 /// Words with the chips of their versions. It has no controls, so it can label a button.
-pub fn phrase(phrase: &Phrase) -> Html {
+pub(crate) fn phrase(phrase: &Phrase) -> Html {
     let part = |part: &Part| match part {
         Part::Words(words) => Html::from(words),
         Part::Version { name, hue, value } => {
@@ -89,12 +97,12 @@ pub fn phrase(phrase: &Phrase) -> Html {
 }
 
 /// Chips in the dashed holder of a hint.
-pub fn hint(label: Html, chips: Html) -> Html {
+pub(crate) fn hint(label: Html, chips: Html) -> Html {
     html! { <div class="hint-holder"><span class="hint-for">{ label }</span>{ chips }</div> }
 }
 
 /// The siblings of a key, each with its value. A long clock is left to the Replicas view.
-pub fn versions(shown: &Shown, key: &Key, set: &Versions) -> Html {
+pub(crate) fn versions(shown: &Shown, key: &Key, set: &Versions) -> Html {
     const LONGEST_CLOCK: usize = 18;
     let siblings =
         set.siblings().sorted_by_cached_key(|(_, sibling)| shown.version(key, sibling.request));
@@ -110,7 +118,7 @@ pub fn versions(shown: &Shown, key: &Key, set: &Versions) -> Html {
 }
 
 /// The number of an event in the open explanation, if it has one.
-pub fn step_number(number: Option<usize>) -> Html {
+pub(crate) fn step_number(number: Option<usize>) -> Html {
     match number {
         Some(number) => html! { <span class="step-number">{ number }</span> },
         None => html! {},
@@ -118,7 +126,7 @@ pub fn step_number(number: Option<usize>) -> Html {
 }
 
 /// A button that asks why. `about` tells screen readers what the question is about.
-pub fn why(dispatch: &Dispatch, question: Question, about: impl Display) -> Html {
+pub(crate) fn why(dispatch: &Dispatch, question: Question, about: impl Display) -> Html {
     let dispatch = dispatch.clone();
     let onclick =
         Callback::from(move |_: MouseEvent| dispatch.dispatch(Explain::Why(question.clone())));
@@ -128,45 +136,40 @@ pub fn why(dispatch: &Dispatch, question: Question, about: impl Display) -> Html
 }
 
 /// A button that selects something.
-pub fn link(dispatch: &Dispatch, pick: Pick, name: impl Display) -> Html {
+pub(crate) fn link(dispatch: &Dispatch, pick: Pick, name: impl Display) -> Html {
     let dispatch = dispatch.clone();
     let onclick = Callback::from(move |_| dispatch.dispatch(Select::Pick(Some(pick.clone()))));
     tag::button("link", name.to_string(), onclick)
 }
 
 /// A button that selects a node, and keeps the panel that it is in.
-pub fn marked_node(dispatch: &Dispatch, node: NodeId) -> Html {
+pub(crate) fn marked_node(dispatch: &Dispatch, node: NodeId) -> Html {
     let onclick = dispatch.callback::<MouseEvent>(Select::Mark(Some(Pick::Node(node))));
     tag::button("link", node_name(dispatch, node), onclick)
 }
 
 /// A button that selects a node.
-pub fn node(dispatch: &Dispatch, node: NodeId) -> Html {
+pub(crate) fn node(dispatch: &Dispatch, node: NodeId) -> Html {
     link(dispatch, Pick::Node(node), node_name(dispatch, node))
 }
 
 /// The display name of a node.
-pub fn node_name(dispatch: &Dispatch, node: NodeId) -> String {
+pub(crate) fn node_name(dispatch: &Dispatch, node: NodeId) -> String {
     dispatch.session().document.run.get().script().setup.name(node)
 }
 
 /// The label of a node that is down.
-pub fn down(is_up: bool) -> Html {
+pub(crate) fn down(is_up: bool) -> Html {
     html! { if !is_up { <span class="state is-down">{ "down" }</span> } }
 }
 
-/// A button that selects a request.
-pub fn request(dispatch: &Dispatch, request: RequestId) -> Html {
-    link(dispatch, Pick::Request(request), request)
-}
-
 /// A button that selects a key.
-pub fn key(dispatch: &Dispatch, key: &Key) -> Html {
+pub(crate) fn key(dispatch: &Dispatch, key: &Key) -> Html {
     link(dispatch, Pick::Key(key.clone()), text(key.as_str()))
 }
 
 /// A button that crashes or restarts a node.
-pub fn process_button(dispatch: &Dispatch, node: NodeId, is_up: bool) -> Html {
+pub(crate) fn process_button(dispatch: &Dispatch, node: NodeId, is_up: bool) -> Html {
     let (name, command) = match is_up {
         true => ("Crash", Command::Crash(node)),
         false => ("Restart", Command::Restart(node)),
@@ -175,7 +178,7 @@ pub fn process_button(dispatch: &Dispatch, node: NodeId, is_up: bool) -> Html {
 }
 
 /// A small button that gives a command in its turn.
-pub fn act_button(dispatch: &Dispatch, name: &str, label: String, command: Command) -> Html {
+pub(crate) fn act_button(dispatch: &Dispatch, name: &str, label: String, command: Command) -> Html {
     let (dispatch, name) = (dispatch.clone(), name.to_string());
     let onclick = Callback::from(move |_| dispatch.dispatch(Action::in_turn(command.clone())));
     html! {

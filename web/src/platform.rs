@@ -1,18 +1,18 @@
 //! Browser services that know nothing about the application state.
 
-pub mod clipboard;
-pub mod controls;
-pub mod date;
-pub mod frame;
-pub mod location;
-pub mod manual;
-pub mod presentation;
-pub mod progress;
-pub mod query;
-pub mod random;
-pub mod release;
-pub mod shortcuts;
-pub mod skip;
-pub mod stage_room;
-pub mod storage;
-pub mod theme;
+pub(crate) mod clipboard;
+pub(crate) mod controls;
+pub(crate) mod date;
+pub(crate) mod frame;
+pub(crate) mod location;
+pub(crate) mod manual;
+pub(crate) mod presentation;
+pub(crate) mod progress;
+pub(crate) mod query;
+pub(crate) mod random;
+pub(crate) mod release;
+pub(crate) mod shortcuts;
+pub(crate) mod skip;
+pub(crate) mod stage_room;
+pub(crate) mod storage;
+pub(crate) mod theme;

@@ -4,31 +4,30 @@
 //! (`stage/layers.rs`), and pointer and keyboard events become selections and commands
 //! (`stage/gestures.rs`, `stage/intent.rs`).
 
-pub mod captions;
+pub(crate) mod captions;
 mod gestures;
 mod hand;
 pub(crate) mod intent;
 mod layers;
 mod magnifier;
-pub mod notes;
-pub mod pair;
+pub(crate) mod notes;
+pub(crate) mod pair;
 pub(crate) mod pointer;
-pub mod replay;
-pub mod still;
-pub mod summary;
+pub(crate) mod replay;
+pub(crate) mod still;
+pub(crate) mod summary;
 mod zoom;
 
 use std::rc::Rc;
 
-use dynamo_scene::Pick;
 use dynamo_scene::compare::{self, Aspect};
 use dynamo_scene::layout::Size;
+use dynamo_scene::pick::Pick;
 use dynamo_session::selection::Mode;
-use dynamo_session::shown::sight::Frame;
-pub use dynamo_session::shown::sight::Sight;
+use dynamo_session::shown::sight::{Frame, Sight};
 use dynamo_sim::{Command, View};
 use gestures::Gestures;
-pub use gestures::merge_button;
+pub(crate) use gestures::merge_button;
 use hand::{hand_bar, use_hand};
 use layers::Layers;
 use magnifier::use_magnifier;
@@ -40,7 +39,7 @@ use crate::state::store::use_dispatch;
 
 /// The props of [`Stage`].
 #[derive(Clone, Properties)]
-pub struct StageProps {
+pub(crate) struct StageProps {
     /// What is drawn.
     pub sight: Sight,
     /// What differs from the second run.
@@ -83,7 +82,7 @@ impl PartialEq for StageProps {
 
 /// The ring and everything on it.
 #[component]
-pub fn Stage(props: &StageProps) -> Html {
+pub(crate) fn Stage(props: &StageProps) -> Html {
     let field = use_node_ref();
     let gestures = &use_gestures(props, &field);
     let Gestures { sight, frame, hand, is_drawn_on, .. } = &**gestures;

@@ -1,6 +1,6 @@
 //! Connects the components to the state in `dynamo-session`.
 
-pub mod dialogs;
-pub mod shown;
-pub mod store;
-pub mod surface;
+pub(crate) mod dialogs;
+pub(crate) mod shown;
+pub(crate) mod store;
+pub(crate) mod surface;

@@ -1,18 +1,18 @@
 //! Time: the time bar and the branches.
 
 mod axis;
-pub mod bar;
-pub mod branches;
-pub mod health;
+pub(crate) mod bar;
+pub(crate) mod branches;
+pub(crate) mod health;
 mod incidents;
 mod labels;
-pub mod list;
+pub(crate) mod list;
 mod missing;
-pub(crate) mod press;
+mod press;
 pub(crate) mod scale;
 mod slider;
 mod speed;
-pub mod tools;
-pub mod tracks;
-pub mod transport;
-pub mod until;
+pub(crate) mod tools;
+mod tracks;
+pub(crate) mod transport;
+mod until;

@@ -2,13 +2,13 @@
 
 mod bar;
 mod durations;
-pub mod figure;
+pub(crate) mod figure;
 mod gossip;
 mod hints;
 mod keys;
 mod latency;
 mod load;
-pub(crate) mod merkle;
+mod merkle;
 mod messages;
 mod outage;
 mod replicas;
@@ -19,7 +19,7 @@ pub(crate) mod versions;
 mod walk;
 
 use dynamo_lessons::Tab;
-use dynamo_scene::Pick;
+use dynamo_scene::pick::Pick;
 use dynamo_scene::svg::Picture;
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::Select;
@@ -35,7 +35,7 @@ use crate::state::surface::Surface;
 
 /// The props of [`Views`].
 #[derive(Clone, PartialEq, Properties)]
-pub struct ViewsProps {
+pub(crate) struct ViewsProps {
     /// The run at the current moment.
     pub shown: Shown,
     /// The selected tab.
@@ -57,7 +57,7 @@ pub struct ViewsProps {
 }
 
 /// A view as a picture, unless it is a table.
-pub fn diagram(view: Tab, sight: &Sight, size: (f64, f64)) -> Option<Picture> {
+pub(crate) fn diagram(view: Tab, sight: &Sight, size: (f64, f64)) -> Option<Picture> {
     match view {
         Tab::Merkle => merkle::draw(sight, size),
         Tab::Messages => Some(messages::draw(sight, size)),
@@ -71,7 +71,7 @@ fn id(tab: Tab) -> String {
 
 /// The tabs and the selected view.
 #[component]
-pub fn Views(props: &ViewsProps) -> Html {
+pub(crate) fn Views(props: &ViewsProps) -> Html {
     let ViewsProps { shown, view, is_staged, has_modes, bar, can_close, totals } = props;
     let (shown, dispatch, selected) = (shown.clone(), use_dispatch(), *view);
     let (opened, step) = (dispatch.session().document.opened, shown.step_view.step);

@@ -1,17 +1,17 @@
 //! Texts that several views share, and values as text.
 
-pub mod compare;
+pub(crate) mod compare;
 mod forms;
-pub mod hand;
-pub mod inspect;
+pub(crate) mod hand;
+pub(crate) mod inspect;
 
 use std::fmt::Display;
 
 use dynamo_core::{Key, NotFound};
-pub use dynamo_session::words::*;
+pub(crate) use dynamo_session::words::*;
 use dynamo_sim::Moment;
 use dynamo_sim::trace::Loss;
-pub use forms::*;
+pub(crate) use forms::*;
 
 // Labels of controls.
 pub(crate) const CREATE_A_CONFLICT: &str = "Create a conflict";
@@ -26,7 +26,7 @@ pub(crate) const NOT_COPIED: &str =
 pub(crate) const NOT_SAVED: &str = "The browser could not save the file.";
 
 /// Says why a message did not arrive.
-pub fn loss(why: Loss) -> &'static str {
+pub(crate) fn loss(why: Loss) -> &'static str {
     match why {
         Loss::Dropped => "lost: dropped by the network",
         Loss::Taken => "lost: dropped by a command",
@@ -38,7 +38,7 @@ pub fn loss(why: Loss) -> &'static str {
 }
 
 /// What it means if a replica does not have the key.
-pub fn not_found(choice: NotFound) -> &'static str {
+pub(crate) fn not_found(choice: NotFound) -> &'static str {
     match choice {
         NotFound::Counts => "counts toward R",
         NotFound::Waits => "does not count toward R",
@@ -47,7 +47,7 @@ pub fn not_found(choice: NotFound) -> &'static str {
 }
 
 /// The keys of the keyboard and what they do.
-pub const KEYS: [(&str, &str); 15] = [
+pub(crate) const KEYS: [(&str, &str); 15] = [
     ("Space", "play or pause"),
     ("→", "next event"),
     ("←", "previous event"),
@@ -66,7 +66,7 @@ pub const KEYS: [(&str, &str); 15] = [
 ];
 
 /// The question why a replica holds its versions of a key.
-pub fn replica_question(node: &str, key: &Key, moment: Moment) -> String {
+pub(crate) fn replica_question(node: &str, key: &Key, moment: Moment) -> String {
     let time = dynamo_scene::words::instant(moment.time);
     format!("Why is {node}'s replica of {key} in this state at {time}?")
 }

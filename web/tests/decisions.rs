@@ -2,7 +2,8 @@
 
 use dynamo_core::{ClientId, NodeId};
 use dynamo_lessons::Tab;
-use dynamo_scene::{Pick, Touch};
+use dynamo_scene::pick::Pick;
+use dynamo_scene::shape::Touch;
 use dynamo_session::commands::forms::{OperationForm, Verb};
 use dynamo_session::selection::panel::Panel;
 use dynamo_session::selection::tool::Tool;

@@ -11,7 +11,8 @@ use std::rc::Rc;
 use dynamo_scene::overview::Mode;
 use dynamo_session::shown::Shown;
 use dynamo_session::trace::shared::SharedRun;
-use dynamo_sim::{Moment, Place, Tree};
+use dynamo_sim::Moment;
+use dynamo_sim::history::{Place, Tree};
 use yew::Html;
 
 use crate::integration::driver::{Case, runs};

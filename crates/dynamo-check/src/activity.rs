@@ -1,10 +1,10 @@
 //! How much happened that the checks look at, so that an `ok` can say what it covers.
 
-use dynamo_core::node::sync::{Compare, Places};
+use dynamo_core::message::{Compare, Places};
 use dynamo_core::{Fact, Message, RequestId, Store};
 use dynamo_sim::machine::MachineFault;
-use dynamo_sim::trace::{Access, Ended};
-use dynamo_sim::{Command, Record, TraceEvent};
+use dynamo_sim::trace::{Access, Ended, Record};
+use dynamo_sim::{Command, TraceEvent};
 
 use crate::oracle::{Cause, Change, Oracle};
 

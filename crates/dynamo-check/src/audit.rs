@@ -5,15 +5,14 @@
 
 mod concurrency;
 mod discards;
-#[doc(hidden)]
 pub mod health;
 mod tallies;
 
 use dynamo_core::collections::Map;
 use dynamo_core::{ClientId, Key, RequestId, Sibling, Versioning};
 use dynamo_sim::links::Links;
-use dynamo_sim::trace::{Access, Ended, Started};
-use dynamo_sim::{EventId, Record, Setup, Time, Trace, TraceEvent};
+use dynamo_sim::trace::{Access, Ended, EventId, Record, Started, Trace};
+use dynamo_sim::{Setup, Time, TraceEvent};
 
 use crate::oracle::{Ack, Oracle, Witnessed, writers};
 use concurrency::{Before, LastRead};
@@ -35,7 +34,6 @@ pub enum Anomaly {
     /// A read returned the latest write, but not an acknowledged write that is concurrent with it.
     MissedSibling,
     /// A read missed an unacknowledged write that an earlier read had returned.
-    #[doc(hidden)]
     WentBack,
 }
 

@@ -73,20 +73,23 @@ mod revivals;
 mod search;
 mod trails;
 
-use dynamo_core::{BadChange, Dot, Key, NodeId, RequestId};
-use dynamo_sim::EventId;
-use dynamo_sim::disk::DiskFault;
+use dynamo_core::clock::Dot;
+use dynamo_core::{BadChange, Key, NodeId, RequestId};
+use dynamo_sim::trace::{DiskFault, EventId};
 
 use crate::detail::Detail;
 use crate::model::Loss;
 use crate::oracle::Overruled;
-pub(crate) use faults::{Faults, NOW, Source};
+use faults::Faults;
+pub(crate) use faults::{NOW, Source};
 pub use known::Known;
 pub(crate) use reads::{Gap, gap};
 pub(crate) use replay::{BUDGET, Causes, Observer, PATIENCE, START, is_fault, occurs};
 pub(crate) use replicas::ring_change;
-pub(crate) use revivals::{Revival, Revivals, deleted_at, is_fenced, tombstone_life};
-pub(crate) use trails::{Repeat, Trails};
+use revivals::Revivals;
+pub(crate) use revivals::{Revival, deleted_at, is_fenced, tombstone_life};
+pub(crate) use trails::Repeat;
+use trails::Trails;
 
 static DELETE_LOST: Detail = Detail::fixed("the delete had been lost", "see the durability result");
 

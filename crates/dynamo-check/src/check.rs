@@ -4,7 +4,8 @@ mod breaches;
 pub(crate) mod names;
 pub(crate) mod property;
 
-use dynamo_sim::{EventId, Finding, Record, Status, Time};
+use dynamo_sim::trace::{EventId, Record};
+use dynamo_sim::{Finding, Status, Time};
 
 use crate::known::Known;
 pub(crate) use breaches::{Breach, Breaches, Named};

@@ -1,29 +1,31 @@
 //! All checks, one property a file, and a set of them that follows a run.
 
-pub mod answers;
-pub mod concurrency;
-pub mod convergence;
-pub mod determinism;
-pub mod domination;
-pub mod durability;
-pub mod hints;
-pub mod identity;
-pub mod liveness;
-pub mod membership;
-pub mod merkle;
-pub mod metadata;
-pub mod overlap;
-pub mod provenance;
-pub mod quorum;
-pub mod register;
-pub mod repair;
-pub mod resurrection;
-pub mod ring;
-pub mod sessions;
-pub mod storage;
+mod answers;
+mod concurrency;
+mod convergence;
+mod determinism;
+mod domination;
+pub(crate) mod durability;
+mod hints;
+mod identity;
+mod liveness;
+mod membership;
+mod merkle;
+mod metadata;
+pub(crate) mod overlap;
+mod provenance;
+mod quorum;
+mod register;
+mod repair;
+mod resurrection;
+mod ring;
+mod sessions;
+mod storage;
 
 use dynamo_core::Node;
-use dynamo_sim::{Actor, EventId, Finding, Record, Script, Setup, Time};
+use dynamo_sim::trace::{EventId, Record};
+use dynamo_sim::world::Actor;
+use dynamo_sim::{Finding, Script, Setup, Time};
 
 use crate::check::Check;
 use crate::check::property::Property;

@@ -2,7 +2,8 @@
 //! same breach.
 
 use dynamo_core::Node;
-use dynamo_sim::{EventId, Finding, Moment, Record, Run, Script, Status, Time, TraceEvent};
+use dynamo_sim::trace::{EventId, Record};
+use dynamo_sim::{Finding, Moment, Run, Script, Status, Time, TraceEvent};
 
 use crate::causes::{BUDGET, Causes, Evidence, Observer, PATIENCE, START, Source, occurs};
 use crate::check::Breach;

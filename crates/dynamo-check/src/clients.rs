@@ -21,8 +21,8 @@ use std::collections::BTreeMap;
 
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::{Key, RequestId, Shared, Sibling, Versioning};
-use dynamo_sim::trace::{Access, Ended, Started};
-use dynamo_sim::{Record, Setup, Time, TraceEvent};
+use dynamo_sim::trace::{Access, Ended, Record, Started};
+use dynamo_sim::{Setup, Time, TraceEvent};
 
 use faults::Faults;
 

@@ -2,12 +2,15 @@
 //! since when nothing has disturbed it.
 
 use dynamo_core::collections::{Map, Set};
-use dynamo_core::{Detector, Duration, Endpoint, NodeId, Subject, Zone};
+use dynamo_core::config::Detector;
+use dynamo_core::id::Subject;
+use dynamo_core::{Duration, Endpoint, NodeId, Zone};
+use dynamo_sim::links::Links;
 use dynamo_sim::machine::MachineState;
-use dynamo_sim::network::Links;
 use dynamo_sim::script::OperationKind;
+use dynamo_sim::trace::{EventId, Record, Wait};
 use dynamo_sim::view::Settings;
-use dynamo_sim::{Command, EventId, Record, Setup, Status, Time, TraceEvent, Wait};
+use dynamo_sim::{Command, Setup, Status, Time, TraceEvent};
 
 use crate::detail::Detail;
 use crate::memberships::Memberships;
@@ -125,7 +128,7 @@ impl Cluster {
     }
 
     /// A node for which a change of the membership is not over.
-    pub fn unsettled(&self) -> Option<NodeId> {
+    pub(crate) fn unsettled(&self) -> Option<NodeId> {
         self.memberships.unsettled(&self.down)
     }
 
@@ -291,27 +294,27 @@ impl Cluster {
     }
 
     /// When something last disturbed the cluster, changes of disks aside.
-    pub fn last_disturbance(&self) -> Time {
+    pub(crate) fn last_disturbance(&self) -> Time {
         self.last_disturbance
     }
 
     /// When something last disturbed the cluster or changed what replicas hold.
-    pub fn quiet_since(&self) -> Time {
+    pub(crate) fn quiet_since(&self) -> Time {
         self.last_disturbance.max(self.last_change)
     }
 
     /// When a node, a link or the membership last changed, whatever clients do.
-    pub fn stable_since(&self) -> Time {
+    pub(crate) fn stable_since(&self) -> Time {
         self.stable_since
     }
 
     /// [`handoff_bound`] with the settings of now.
-    pub fn handoff_bound(&self) -> Duration {
+    pub(crate) fn handoff_bound(&self) -> Duration {
         handoff_bound(&self.setup, self.settings.latency)
     }
 
     /// [`exchange_bound`] with the settings of now; never shorter than that of handoff.
-    pub fn exchange_bound(&self, keys: usize) -> Option<Duration> {
+    pub(crate) fn exchange_bound(&self, keys: usize) -> Option<Duration> {
         let members = self.memberships.newest().ring.members().len() as u16;
         let setup = Setup { nodes: members.max(self.setup.nodes), ..self.setup.clone() };
         let bound = exchange_bound(&setup, self.settings.latency, keys)?;
@@ -319,7 +322,7 @@ impl Cluster {
     }
 
     /// [`membership_bound`] with the settings of now.
-    pub fn membership_bound(&self, keys: usize) -> Duration {
+    pub(crate) fn membership_bound(&self, keys: usize) -> Duration {
         let members = self.memberships.newest().ring.members().len();
         let bound = membership_bound(&self.setup, members, keys);
         // A fenced node waits for its last messages to expire before it can join again.
@@ -330,7 +333,7 @@ impl Cluster {
 
     /// Why something that must hold after this bound cannot be judged yet, if it was quiet for so
     /// long. `None` if it can.
-    pub fn not_yet_due(&self, quiet: Duration, bound: Duration) -> Option<Status> {
+    pub(crate) fn not_yet_due(&self, quiet: Duration, bound: Duration) -> Option<Status> {
         if !self.is_healthy() {
             return Some(Status::NotYetDue(Wait::Mending));
         }
@@ -339,7 +342,7 @@ impl Cluster {
     }
 
     /// The same for what replicas hold, which also waits for writes and changes of the membership.
-    pub fn replicas_not_yet_due(&self, quiet: Duration, bound: Duration) -> Option<Status> {
+    pub(crate) fn replicas_not_yet_due(&self, quiet: Duration, bound: Duration) -> Option<Status> {
         if !self.writes.is_empty() || self.unsettled().is_some() {
             return Some(Status::NotYetDue(Wait::Mending));
         }

@@ -1,8 +1,11 @@
 //! The settings under which a breach is judged.
 
-use dynamo_core::{Detector, Duration, Interval, Knob};
+use dynamo_core::Duration;
+use dynamo_core::config::Detector;
+use dynamo_core::knob::{Interval, Knob};
 use dynamo_sim::script::Setting;
-use dynamo_sim::{Command, Record, Setup, Time, TraceEvent};
+use dynamo_sim::trace::Record;
+use dynamo_sim::{Command, Setup, Time, TraceEvent};
 
 /// The conditions under which breaches are judged, as far as a run has shown them.
 #[derive(Clone, Debug)]
@@ -42,6 +45,6 @@ impl Conditions {
 }
 
 /// Whether this detector suspects healthy nodes on purpose.
-pub fn is_wrong_on_purpose(detector: Detector) -> bool {
+pub(crate) fn is_wrong_on_purpose(detector: Detector) -> bool {
     matches!(detector, Detector::Contrary | Detector::Erratic)
 }

@@ -53,14 +53,12 @@ impl CheckCursor {
     }
 
     /// The longer timeouts that the last `findings`, at this moment, recommend.
-    #[doc(hidden)]
     pub fn confirmed_timeouts(&self, run: &Run, at: Moment) -> Option<String> {
         self.citations.timeouts(&self.now.checks, at.time.min(run.known_until()).min(MAX_TIME))
     }
 
     /// Tests the cause of one result at this moment by replay, for later calls of `findings`.
     /// Returns false if all have been tested.
-    #[doc(hidden)]
     pub fn confirm(&mut self, run: &Run, at: Moment) -> bool {
         self.approach(run, at, usize::MAX);
         let now = at.time.min(run.known_until()).min(MAX_TIME);

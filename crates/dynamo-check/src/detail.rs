@@ -6,7 +6,7 @@ use dynamo_sim::Finding;
 
 /// A statement and its remedy. They stay apart, because replays add to one and replace the other.
 #[derive(Clone, Debug)]
-pub struct Detail {
+pub(crate) struct Detail {
     /// What happened, or why.
     pub statement: Cow<'static, str>,
     /// What prevents it.

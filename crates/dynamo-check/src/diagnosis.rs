@@ -6,19 +6,21 @@
 
 mod faults;
 mod flags;
-mod grounds;
+pub mod grounds;
 mod results;
 mod symptom;
 
-use dynamo_core::{Endpoint, NodeId, Replica, RequestId, Subject};
+use dynamo_core::id::Subject;
+use dynamo_core::ring::Replica;
+use dynamo_core::{Endpoint, NodeId, RequestId};
 use dynamo_sim::account::Account;
 use dynamo_sim::explain::{Question, Step, explain};
-use dynamo_sim::{EventId, Run, View, english};
+use dynamo_sim::trace::EventId;
+use dynamo_sim::{Run, View, english};
 
 use crate::audit::{Audit, Flag};
 use crate::causes::{Causes, Source, source_of};
 use crate::known::Known;
-#[doc(hidden)]
 pub use grounds::Ground;
 use symptom::Symptom;
 
@@ -37,14 +39,12 @@ pub struct Diagnosis {
     /// The chain of events, including those faults and fallbacks.
     pub steps: Vec<Step>,
     /// The notes on a wrong result, as values.
-    #[doc(hidden)]
     pub grounds: Vec<Ground>,
     quorum_notes: Vec<String>,
 }
 
 impl Diagnosis {
     /// Whether a note only names the two quorums, or says that they are sloppy.
-    #[doc(hidden)]
     pub fn is_about_quorums(&self, note: &String) -> bool {
         self.quorum_notes.contains(note)
     }
@@ -80,7 +80,6 @@ pub fn diagnose(
 }
 
 /// The reasons for a flagged event, given the state after it. This needs no replays.
-#[doc(hidden)]
 pub fn grounds(run: &Run, audit: &Audit, state: (&View, &Known), id: EventId) -> Vec<Ground> {
     let mut inquiry = Inquiry::new(run, audit, state, &|_| String::new(), EventId(id.0 + 1));
     inquiry.event(id);
@@ -88,7 +87,6 @@ pub fn grounds(run: &Run, audit: &Audit, state: (&View, &Known), id: EventId) ->
 }
 
 /// The notes of [`diagnose`] on a flag, given the state after its event. This needs no replays.
-#[doc(hidden)]
 pub fn notes(
     run: &Run,
     audit: &Audit,

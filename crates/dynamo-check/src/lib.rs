@@ -65,47 +65,52 @@
 //! assert_eq!(findings[0].status, Status::Violated);
 //! # Ok::<(), dynamo_sim::ParseError>(())
 //! ```
+#![deny(unreachable_pub)]
 
 mod activity;
 #[doc(hidden)]
 pub mod audit;
 mod by_request;
 mod causes;
-pub mod check;
-pub mod checks;
+mod check;
+mod checks;
 mod citations;
 mod clients;
+#[doc(hidden)]
 pub mod cluster;
 mod conditions;
-mod cursor;
+#[doc(hidden)]
+pub mod cursor;
 mod detail;
 #[doc(hidden)]
 pub mod diagnosis;
 mod hint_window;
-pub mod known;
+mod known;
+#[doc(hidden)]
 pub mod memberships;
 mod model;
+#[doc(hidden)]
 pub mod oracle;
-pub mod quiescence;
+mod quiescence;
 mod reasons;
 mod running;
-mod summary;
+#[doc(hidden)]
+pub mod summary;
 
 use std::fmt::Write;
 
 use dynamo_core::Node;
 use dynamo_sim::script::{Expectation, MAX_TIME, nearest, stopped_clocks};
-use dynamo_sim::settings::Settings;
 use dynamo_sim::trace::timeouts::RoundTrips;
 use dynamo_sim::transcript::write_transcript;
+use dynamo_sim::view::Settings;
 use dynamo_sim::{Finding, Moment, Run, Script};
 
 pub use check::{Check, Step};
 pub use checks::{Checks, NAMES};
-pub use cursor::CheckCursor;
 pub use known::Known;
-#[doc(hidden)]
-pub use summary::Summary;
+
+use summary::Summary;
 
 /// What all checks find at the horizon of a run. None is `ok` if the run reached a limit before.
 ///

@@ -1,9 +1,10 @@
 //! The membership that every node goes by: what its disk has kept.
 
 use dynamo_core::collections::{Map, Set};
-use dynamo_core::{History, Key, Membership, NodeId, Operation, Outcome, Shared, Stage};
-use dynamo_sim::disk::DiskFault;
-use dynamo_sim::{EventId, Record, Setup, Time, TraceEvent};
+use dynamo_core::membership::{Membership, Stage};
+use dynamo_core::{History, Key, NodeId, Operation, Outcome, Shared};
+use dynamo_sim::trace::{DiskFault, EventId, Record};
+use dynamo_sim::{Setup, Time, TraceEvent};
 
 use crate::by_request::insert_all;
 
@@ -139,7 +140,7 @@ impl Memberships {
     }
 
     /// The nodes that are owners of a key by their own membership.
-    pub fn owners_by_themselves(&self, key: &Key) -> Set<NodeId> {
+    pub(crate) fn owners_by_themselves(&self, key: &Key) -> Set<NodeId> {
         let founders = self.founding.ring.members().iter().map(|member| member.node);
         let mut owners: Set<NodeId> = founders.chain(self.kept.keys().copied()).collect();
         owners.retain(|node| self.owners(*node, key).contains(node));
@@ -172,7 +173,7 @@ impl Memberships {
     }
 
     /// A node that is up and disagrees with the others, or waits for a change to take effect.
-    pub fn unsettled(&self, down: &Set<NodeId>) -> Option<NodeId> {
+    pub(crate) fn unsettled(&self, down: &Set<NodeId>) -> Option<NodeId> {
         let is_unsettled = |node: &NodeId| {
             let membership = self.of(*node);
             membership.pending.is_some()

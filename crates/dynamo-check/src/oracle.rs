@@ -5,25 +5,22 @@ mod puts;
 mod reads;
 mod witnessed;
 
+use dynamo_core::clock::{CausalContext, Dot, VectorClock};
 use dynamo_core::collections::{Map, Set};
-use dynamo_core::{
-    CausalContext, Dot, Key, Mark, NodeId, Operation, Outcome, Removal, RequestId, Shared, Slot,
-    Store, VectorClock, Versions,
-};
-use dynamo_sim::disk::DiskFault;
+use dynamo_core::storage::Removal;
+use dynamo_core::versions::Mark;
+use dynamo_core::{Key, NodeId, Operation, Outcome, RequestId, Shared, Slot, Store, Versions};
 use dynamo_sim::links::Links;
 use dynamo_sim::machine::MachineFault;
 use dynamo_sim::script::ContextChoice;
-use dynamo_sim::trace::{Access, Ended, Started};
-use dynamo_sim::{Command, EventId, Record, Time, TraceEvent};
+use dynamo_sim::trace::{Access, DiskFault, Ended, EventId, Record, Started};
+use dynamo_sim::{Command, Time, TraceEvent};
 
 use crate::by_request::ByRequest;
-use puts::Stamp;
-pub(crate) use puts::{Overruled, PutSet};
-pub use puts::{Puts, puts_in};
-pub(crate) use reads::writers;
-#[doc(hidden)]
-pub use reads::{Ack, Read};
+pub(crate) use puts::{Overruled, Puts, puts_in};
+use puts::{PutSet, Stamp};
+pub use reads::Read;
+pub(crate) use reads::{Ack, writers};
 pub(crate) use witnessed::Witnessed;
 
 /// A place that holds a key: one of the stores of a node.
@@ -358,13 +355,13 @@ impl Oracle {
     }
 
     /// The key of a get.
-    pub fn key_of_get(&self, get: RequestId) -> Option<&Key> {
+    pub(crate) fn key_of_get(&self, get: RequestId) -> Option<&Key> {
         let started = self.operation(get)?;
         matches!(started.access, Access::Get { .. }).then_some(&started.key)
     }
 
     /// The node whose disk was asked to store a put for the first time and has not answered.
-    pub fn writer_of(&self, put: RequestId) -> Option<NodeId> {
+    pub(crate) fn writer_of(&self, put: RequestId) -> Option<NodeId> {
         let is_it = |operation: &Operation| matches!(operation, Operation::Update { request, .. } if *request == put);
         self.asked.values().find(|(_, operation, _)| is_it(operation)).map(|(node, ..)| *node)
     }
@@ -380,7 +377,6 @@ impl Oracle {
     }
 
     /// Every place that holds a key, and the puts that it holds.
-    #[doc(hidden)]
     pub fn holdings(&self, key: &Key) -> impl Iterator<Item = (&Place, &Set<RequestId>)> {
         self.contents.get(key).into_iter().flatten().map(|(place, held)| (place, &*held.puts))
     }
@@ -414,7 +410,6 @@ impl Oracle {
     /// The acknowledged puts of a key that are *lost*, oldest first: no disk holds them or a put that
     /// supersedes them. With last write wins, an ordinary overwrite supersedes a put; one from the
     /// other side of a partition, or an earlier one with a higher timestamp, does not.
-    #[doc(hidden)]
     pub fn lost(&self, key: &Key) -> Vec<RequestId> {
         self.puts.lost(&self.live(key), key)
     }
@@ -429,7 +424,7 @@ impl Oracle {
     }
 
     /// The nodes whose disks cover a put.
-    pub fn nodes_with(&self, put: RequestId, key: &Key) -> Set<NodeId> {
+    pub(crate) fn nodes_with(&self, put: RequestId, key: &Key) -> Set<NodeId> {
         let places = self.holdings(key).filter(|(_, held)| self.puts.is_covered(put, held));
         places.map(|((node, _), _)| *node).collect()
     }

@@ -1,15 +1,17 @@
 //! How long a healthy cluster must be left alone before it has to have come to rest. Each bound
 //! follows from the settings.
 
+use dynamo_core::Duration;
 use dynamo_core::merkle::{FAN_OUT, MAX_DEPTH};
 use dynamo_core::node::sync::{PEER_TIMEOUT, REPAIRS_AT_ONCE};
-use dynamo_core::{Duration, EngineKind};
-use dynamo_sim::{Latency, Setup};
+use dynamo_core::storage::EngineKind;
+use dynamo_sim::Setup;
+use dynamo_sim::latency::Latency;
 
 /// The time after which hints must be home. A suspect is asked again and answers; hints are looked
 /// through twice, since one offer may be lost to an old suspicion; then they travel and are stored.
 /// `latency` holds for all messages of which the setup says nothing else.
-pub fn handoff_bound(setup: &Setup, latency: Latency) -> Duration {
+pub(crate) fn handoff_bound(setup: &Setup, latency: Latency) -> Duration {
     let slowest = setup.slowest(latency).as_micros();
     let config = &setup.config;
     let waits = [
@@ -31,7 +33,7 @@ pub fn handoff_bound(setup: &Setup, latency: Latency) -> Duration {
 /// A node meets each of its peers once in a round. An exchange that is under way at the beginning
 /// may be with a peer that has lost it. An engine with a log finds broken records only after a
 /// round, and repairs them in the next.
-pub fn exchange_bound(setup: &Setup, latency: Latency, keys: usize) -> Option<Duration> {
+pub(crate) fn exchange_bound(setup: &Setup, latency: Latency, keys: usize) -> Option<Duration> {
     let period = setup.config.exchange_every?.as_micros();
     let (keys, peers) = (keys as u64, u64::from(setup.nodes.saturating_sub(1)));
     let slowest = setup.slowest(latency).as_micros();
@@ -57,7 +59,7 @@ pub fn exchange_bound(setup: &Setup, latency: Latency, keys: usize) -> Option<Du
 
 /// The time after which all nodes must go by one membership: gossip reaches everybody in a number
 /// of rounds that grows with the logarithm of the members, then ranges are transferred.
-pub fn membership_bound(setup: &Setup, members: usize, keys: usize) -> Duration {
+pub(crate) fn membership_bound(setup: &Setup, members: usize, keys: usize) -> Duration {
     let rounds = 8 + 4 * u64::from((members as u64).ilog2() + 1);
     let config = &setup.config;
     // Where background work gives way (6.5), a node reads one batch of keys between two ticks.

@@ -7,8 +7,8 @@ mod remedies;
 
 use dynamo_core::{Duration, NodeId};
 use dynamo_sim::script::MAX_TIME;
-use dynamo_sim::trace::DiskFault;
-use dynamo_sim::{Finding, Status, Wait};
+use dynamo_sim::trace::{DiskFault, Wait};
+use dynamo_sim::{Finding, Status};
 
 use crate::check::names::{name, subject};
 use crate::check::{Breach, Named};

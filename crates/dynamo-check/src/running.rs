@@ -1,6 +1,7 @@
 //! A check that follows a run, and its result in words.
 
-use dynamo_sim::{EventId, Finding, Record, Status, Time};
+use dynamo_sim::trace::{EventId, Record};
+use dynamo_sim::{Finding, Status, Time};
 
 use crate::causes::{Causes, Evidence};
 use crate::check::property::{Property, Step, Verdict};

@@ -4,8 +4,8 @@ use std::fmt;
 
 use dynamo_core::RequestId;
 use dynamo_core::collections::Set;
-use dynamo_sim::trace::Ended;
-use dynamo_sim::{EventId, Moment, Record, Run, TraceEvent, english};
+use dynamo_sim::trace::{Ended, EventId, Record};
+use dynamo_sim::{Moment, Run, TraceEvent, english};
 
 use crate::audit::{Anomaly, Audit, Discard};
 use crate::cluster::Cluster;

@@ -10,14 +10,15 @@ use std::ops::Range;
 use std::path::PathBuf;
 
 use dynamo_core::{BadChange, Change};
-use dynamo_lab::experiment::labelled;
+use dynamo_lab::experiment::{Axis, Experiment, labelled};
 use dynamo_lab::measure::measure_with_rejections;
 use dynamo_lab::rejection::Rejection;
-use dynamo_lab::result::none_played;
-use dynamo_lab::{Axis, CellResult, Experiment};
+use dynamo_lab::result::{CellResult, none_played};
+use dynamo_sim::chance::Seed;
+use dynamo_sim::history::Saved;
 use dynamo_sim::script::unused_settings;
 use dynamo_sim::trace::Refused;
-use dynamo_sim::{Command, Saved, Script, Seed};
+use dynamo_sim::{Command, Script};
 use rayon::prelude::*;
 
 use crate::panics::with_seed;

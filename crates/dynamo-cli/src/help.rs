@@ -8,7 +8,7 @@ use dynamo_sim::Setup;
 use dynamo_sim::script::{
     COMMANDS, FIELDS, REQUEST_EXAMPLES, SETTINGS, SettingGroup, SettingSpec, standard_term,
 };
-use dynamo_sim::settings::Settings;
+use dynamo_sim::view::Settings;
 
 pub const OVERVIEW: &str = r#"A script has one command per line. Save this as basket.txt, then `dynamo explain basket.txt`:
 

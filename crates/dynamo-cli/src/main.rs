@@ -19,10 +19,11 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
+use dynamo_sim::history::Saved;
 use dynamo_sim::script::{
     MAX_TEXT_BYTES, check_encoding, misreading, setting_name, unused_settings,
 };
-use dynamo_sim::{ParseError, Saved, Script};
+use dynamo_sim::{ParseError, Script};
 
 use output::{print, write};
 

@@ -3,9 +3,11 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
-use dynamo_check::{Review, Summary, unmet, write_report};
+use dynamo_check::summary::Summary;
+use dynamo_check::{Review, unmet, write_report};
+use dynamo_lab::measure::Measure;
 use dynamo_lab::rejection::Rejection;
-use dynamo_lab::{CellResult, Measure};
+use dynamo_lab::result::CellResult;
 use dynamo_sim::trace::idle::idle;
 use dynamo_sim::transcript::{DotNames, each_row, row};
 use dynamo_sim::{Finding, Moment, Run, Status, TraceEvent};

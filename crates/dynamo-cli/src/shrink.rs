@@ -2,7 +2,8 @@
 
 use std::path::PathBuf;
 
-use dynamo_lab::{failure, judge};
+use dynamo_lab::failure::failure;
+use dynamo_lab::judge;
 use serde_json::json;
 
 use crate::{Outcome, Source, Verdict, output, print, write};

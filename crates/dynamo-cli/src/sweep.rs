@@ -4,16 +4,17 @@
 mod classes;
 
 use std::collections::BTreeSet;
-use std::env;
-use std::fs;
 use std::ops::Range;
 use std::path::PathBuf;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Mutex, PoisonError};
+use std::{env, fs};
 
 use clap::ArgMatches;
 use clap::parser::ValueSource;
-use dynamo_lab::{Coverage, failure, judge_until_violation};
+use dynamo_lab::coverage::Coverage;
+use dynamo_lab::failure::failure;
+use dynamo_lab::judge::judge_until_violation;
 use dynamo_sim::script::standard_term;
 use dynamo_sim::{Script, swarm};
 use rayon::prelude::*;

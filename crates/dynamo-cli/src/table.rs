@@ -2,9 +2,10 @@
 
 use std::iter::once;
 
-use dynamo_lab::Measure::{self, Get, Put};
-use dynamo_lab::measure::balance_fraction;
-use dynamo_lab::{CellResult, csv};
+use dynamo_lab::csv;
+use dynamo_lab::measure::Measure::{Get, Put};
+use dynamo_lab::measure::{Measure, balance_fraction};
+use dynamo_lab::result::CellResult;
 
 /// What a column says about one combination.
 #[derive(Clone, Copy)]

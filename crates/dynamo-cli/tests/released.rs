@@ -6,7 +6,8 @@ use std::fs;
 use std::path::Path;
 use std::process::Command;
 
-use dynamo_lab::{CellResult, Measure};
+use dynamo_lab::measure::Measure;
+use dynamo_lab::result::CellResult;
 use dynamo_samples::{FOLDER, sample, samples};
 use serde_json::Value;
 

@@ -151,7 +151,7 @@ impl VectorClock {
 }
 
 /// When each node last updated an item, by its own clock. Only truncation reads it (4.4).
-pub type Times = Map<Actor, LocalTime>;
+pub(crate) type Times = Map<Actor, LocalTime>;
 
 /// All events that are known to have happened to a key: a vector clock plus the dots beyond its
 /// gaps, the dot cloud.

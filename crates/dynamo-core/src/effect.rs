@@ -4,7 +4,7 @@ use alloc::vec::Vec;
 
 use serde::{Deserialize, Serialize};
 
-pub use crate::fact::Fact;
+pub(crate) use crate::fact::Fact;
 pub use crate::message::Refusal;
 
 use crate::id::{Endpoint, NodeId, RequestId};

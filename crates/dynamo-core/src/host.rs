@@ -86,8 +86,8 @@
 mod request_ids;
 mod settings;
 
-pub use request_ids::{RequestIdError, RequestIds};
-pub use settings::{ClusterSettings, SettingsMismatch};
+pub use request_ids::RequestIds;
+pub use settings::ClusterSettings;
 
 #[cfg(doc)]
 use crate::{

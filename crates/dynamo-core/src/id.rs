@@ -7,7 +7,8 @@ use core::fmt;
 
 use serde::{Deserialize, Serialize};
 
-pub use subject::{Poll, Subject, Task, TaskKind};
+pub(crate) use subject::Poll;
+pub use subject::{Subject, Task, TaskKind};
 pub use text::{Key, MAX_KEY_BYTES, MAX_VALUE_BYTES, MAX_ZONE_BYTES, TooLong, Value, Zone};
 
 /// A storage node, shown as `n1`, `n2`, ...

@@ -74,102 +74,109 @@
 //! By default [`Shared`] is `Rc`, so a [`Node`] stays on one thread. The feature `threads` makes it
 //! `Arc`, and `Node` is then `Send`.
 //!
-//! Items marked `#[doc(hidden)]` are not public API, and can change in any release.
-//!
-//! The modules, in dependency order. Each uses only those listed before it.
-//!
-//! | Paper | Contents | File |
-//! |---|---|---|
-//! | | small ordered maps, reference counts, durations and clocks | `collections.rs`, `shared.rs`, `time.rs` |
-//! | | IDs of nodes, clients, requests, tasks and replicas; keys and values | `id.rs`, `id/` |
-//! | 4.4 | vector clocks, causal contexts | `clock.rs` |
-//! | 4.4 | serialization and hashes; the opaque context that clients hold | `wire.rs`, `wire/` |
-//! | 4.5 | N, R and W, counting responses | `quorum.rs` |
-//! | 4.2, 4.3, 6.2 | the ring, its three strategies, preference lists | `ring.rs`, `ring/` |
-//! | 4.4 | the versions of a key, in three modes | `versions.rs`, `versions/` |
-//! | 4.7 | Merkle trees | `merkle.rs` |
-//! | 4.8.1, 4.9 | the membership history and the rings derived from it | `membership.rs`, `membership/` |
-//! | 4, 5, 6.1 | disk operations, three storage engines, disk faults | `storage.rs`, `storage/` |
-//! | | configuration and runtime settings | `config.rs`, `knob.rs` |
-//! | 5 | pluggable storage | `byte_store.rs`, `byte_store/` |
-//! | | messages and their payloads | `message.rs`, `message/` |
-//! | | the protocol events that a node emits | `fact.rs` |
-//! | | inputs and effects | `effect.rs` |
-//! | | node state, the step function, pending disk operations | `node.rs`, `node/disk.rs` |
-//! | | the contract with a host, request IDs, the settings that nodes share | `host.rs`, `host/` |
-//!
-//! A node's subprotocols:
-//!
-//! | Paper | Contents | File |
-//! |---|---|---|
-//! | 4.5, 4.6 | writes and reads | `node/put.rs`, `node/get.rs` |
-//! | 4.5, 4.6 | tracking the replicas and responses of a request | `node/coordinator.rs`, `node/coordinator/` |
-//! | 4.5, 4.6 | the replica side of reads and writes | `node/replica.rs` |
-//! | 4.5, 5 | coordinator selection and forwarding | `node/forward.rs` |
-//! | | limits on hints, and local quorums | `node/routing.rs` |
-//! | 5 | read repair | `node/read_repair.rs` |
-//! | | request validation | `node/validation.rs` |
-//! | | client retries | `node/retry.rs` |
-//! | 4.6 | hinted handoff | `node/handoff.rs` |
-//! | 4.7 | anti-entropy | `node/sync.rs`, `node/sync/` |
-//! | 4.8.1, 4.8.2 | gossip | `node/gossip.rs` |
-//! | 4.8.3 | failure detection by timeouts, and by phi accrual | `node/detector.rs`, `node/phi.rs` |
-//! | 4.9 | transfer of ranges to new primaries | `node/transfer.rs` |
-//! | 4.9 | requests and replicas at a node that does not own the key | `node/not_mine.rs`, `node/misplaced.rs` |
-//! | | fetching the ring after a wipe | `node/bootstrap.rs` |
-//! | 6.1 | the write buffer | `node/buffer.rs` |
-//! | 6.4 | client-driven coordination | `node/library.rs` |
-//! | 6.5 | admission control for background tasks | `node/admission.rs` |
-//! | | tombstone garbage collection | `node/reap.rs` |
-//! | | fencing of former members | `node/fence.rs` |
-//! | | runtime reconfiguration | `node/reconfigure.rs` |
-//!
-//! Where the paper is silent or this crate deviates, `docs/protocol.md` gives the decision and its reason.
+//! `docs/rust.md` in the repository lists the public API. Everything else can change in any release.
+#![deny(unreachable_pub)]
 #![no_std]
+
+// The modules, in dependency order. Each uses only those listed before it.
+//
+// | Paper | Contents | File |
+// |---|---|---|
+// | | small ordered maps, reference counts, durations and clocks | `collections.rs`, `shared.rs`, `time.rs` |
+// | | IDs of nodes, clients, requests, tasks and replicas; keys and values | `id.rs`, `id/` |
+// | 4.4 | vector clocks, causal contexts | `clock.rs` |
+// | 4.4 | serialization and hashes; the opaque context that clients hold | `wire.rs`, `wire/` |
+// | 4.5 | N, R and W, counting responses | `quorum.rs` |
+// | 4.2, 4.3, 6.2 | the ring, its three strategies, preference lists | `ring.rs`, `ring/` |
+// | 4.4 | the versions of a key, in three modes | `versions.rs`, `versions/` |
+// | 4.7 | Merkle trees | `merkle.rs` |
+// | 4.8.1, 4.9 | the membership history and the rings derived from it | `membership.rs`, `membership/` |
+// | 4, 5, 6.1 | disk operations, three storage engines, disk faults | `storage.rs`, `storage/` |
+// | | configuration and runtime settings | `config.rs`, `knob.rs` |
+// | 5 | pluggable storage | `byte_store.rs`, `byte_store/` |
+// | | messages and their payloads | `message.rs`, `message/` |
+// | | the protocol events that a node emits | `fact.rs` |
+// | | inputs and effects | `effect.rs` |
+// | | node state, the step function, pending disk operations | `node.rs`, `node/disk.rs` |
+// | | the contract with a host, request IDs, the settings that nodes share | `host.rs`, `host/` |
+//
+// A node's subprotocols:
+//
+// | Paper | Contents | File |
+// |---|---|---|
+// | 4.5, 4.6 | writes and reads | `node/put.rs`, `node/get.rs` |
+// | 4.5, 4.6 | tracking the replicas and responses of a request | `node/coordinator.rs`, `node/coordinator/` |
+// | 4.5, 4.6 | the replica side of reads and writes | `node/replica.rs` |
+// | 4.5, 5 | coordinator selection and forwarding | `node/forward.rs` |
+// | | limits on hints, and local quorums | `node/routing.rs` |
+// | 5 | read repair | `node/read_repair.rs` |
+// | | request validation | `node/validation.rs` |
+// | | client retries | `node/retry.rs` |
+// | 4.6 | hinted handoff | `node/handoff.rs` |
+// | 4.7 | anti-entropy | `node/sync.rs`, `node/sync/` |
+// | 4.8.1, 4.8.2 | gossip | `node/gossip.rs` |
+// | 4.8.3 | failure detection by timeouts, and by phi accrual | `node/detector.rs`, `node/phi.rs` |
+// | 4.9 | transfer of ranges to new primaries | `node/transfer.rs` |
+// | 4.9 | requests and replicas at a node that does not own the key | `node/not_mine.rs`, `node/misplaced.rs` |
+// | | fetching the ring after a wipe | `node/bootstrap.rs` |
+// | 6.1 | the write buffer | `node/buffer.rs` |
+// | 6.4 | client-driven coordination | `node/library.rs` |
+// | 6.5 | admission control for background tasks | `node/admission.rs` |
+// | | tombstone garbage collection | `node/reap.rs` |
+// | | fencing of former members | `node/fence.rs` |
+// | | runtime reconfiguration | `node/reconfigure.rs` |
+//
+// Where the paper is silent or this crate deviates, `docs/protocol.md` gives the decision and its reason.
 
 extern crate alloc;
 
 pub mod byte_store;
+#[doc(hidden)]
 pub mod clock;
+#[doc(hidden)]
 pub mod collections;
+#[doc(hidden)]
 pub mod config;
+#[doc(hidden)]
 pub mod effect;
+#[doc(hidden)]
 pub mod fact;
 pub mod host;
+#[doc(hidden)]
 pub mod id;
+#[doc(hidden)]
 pub mod knob;
+#[doc(hidden)]
 pub mod membership;
+#[doc(hidden)]
 pub mod merkle;
 pub mod message;
+#[doc(hidden)]
 pub mod node;
+#[doc(hidden)]
 pub mod quorum;
+#[doc(hidden)]
 pub mod ring;
 mod shared;
+#[doc(hidden)]
 pub mod storage;
-pub mod time;
+mod time;
+#[doc(hidden)]
 pub mod versions;
 pub mod wire;
 mod work;
 
-pub use clock::{Actor, CausalContext, Causality, Dot, VectorClock};
-pub use config::{BadConfig, Config, CoordinatorChoice, Detector};
+pub use config::{BadConfig, Config};
 pub use effect::{Effect, Effects, Input, Ticket, Timer};
 pub use fact::Fact;
-pub use id::{
-    Boot, ClientId, Endpoint, Key, NodeId, Poll, RequestId, Slot, Store, Subject, Task, TaskKind,
-    Value, Zone,
-};
-pub use knob::{Interval, Knob};
-pub use membership::{BadChange, Change, History, Membership, Pending, Stage, Stamp};
-pub use message::{Message, MessageKind, MessageName, Refusal};
-pub use node::library::{Call, Library};
-pub use node::{Node, coordinator};
-pub use quorum::{NotFound, Quorum, Strictness};
-pub use ring::{
-    BadRing, Member, Partition, Position, PreferenceList, Range, Replica, Ring, Role, Strategy,
-};
+pub use id::{Boot, ClientId, Endpoint, Key, NodeId, RequestId, Slot, Store, Value, Zone};
+pub use membership::{BadChange, Change, History};
+pub use message::Message;
+pub use node::Node;
+pub use quorum::{NotFound, Strictness};
+pub use ring::{BadRing, Member, Ring, Strategy};
 pub use shared::Shared;
-pub use storage::{Engine, EngineKind, Operation, Outcome, Recovery, Removal};
+pub use storage::{Engine, Operation, Outcome};
 pub use time::{Duration, LocalTime};
-pub use versions::{Mark, Sibling, Versioning, Versions};
-pub use wire::{BadContext, ContextToken, Hash};
+pub use versions::{Sibling, Versioning, Versions};
+pub use wire::ContextToken;

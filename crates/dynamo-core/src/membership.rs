@@ -31,7 +31,8 @@ use alloc::vec::Vec;
 
 pub use history::{Change, Entry, History, Stage, Stamp};
 use moves::{moves, moves_at};
-pub use pending::{BadChange, Pending};
+pub use pending::BadChange;
+pub(crate) use pending::Pending;
 
 use crate::collections::{Map, Set};
 use crate::id::{Key, NodeId, Zone};
@@ -313,7 +314,6 @@ impl Membership {
     }
 
     /// The ring after all announced changes.
-    #[doc(hidden)]
     pub fn final_ring(&self) -> &Shared<Ring> {
         self.upcoming.last().map_or(&self.ring, |(_, ring)| ring)
     }
@@ -388,7 +388,6 @@ impl Membership {
     }
 
     /// Every ring that any coordinator may read by. The one in effect here comes first.
-    #[doc(hidden)]
     pub fn rings(&self) -> impl Iterator<Item = &Shared<Ring>> {
         self.rings_before(None)
     }
@@ -461,7 +460,6 @@ impl Membership {
     }
 
     /// The same, or else the zone that a former member had.
-    #[doc(hidden)]
     pub fn last_zone_of(&self, mut node: NodeId) -> Option<&Zone> {
         self.zone_of(node).or_else(|| {
             for (_, entry) in self.history.iter().rev() {

@@ -202,7 +202,7 @@ impl Tree {
     }
 
     /// The same, if the position of the key is known.
-    pub fn set_at(&mut self, at: Position, key: &Key, hash: Option<Hash>) -> Option<Hash> {
+    pub(crate) fn set_at(&mut self, at: Position, key: &Key, hash: Option<Hash>) -> Option<Hash> {
         self.root.set(0, self.digits(at), key, hash)
     }
 

@@ -15,13 +15,14 @@ use core::fmt;
 use serde::{Deserialize, Serialize};
 
 pub use get::{Get, GetOutcome, GetReply, NotMine, Read, ReadReply};
-pub use gossip::{Digest, News};
+pub(crate) use gossip::Digest;
+pub use gossip::News;
 pub use put::{Hop, Put, PutOutcome, PutReply, Write, WriteAck};
-pub use reap::{Reap, ReapVote};
+pub(crate) use reap::{Reap, ReapVote};
 pub use refusal::Refusal;
-pub use ring::RingReply;
+pub(crate) use ring::RingReply;
 pub use sync::{Compare, Found, Hashes, Places, Scope};
-pub use transfer::RangeOffer;
+pub(crate) use transfer::RangeOffer;
 
 use crate::id::{Endpoint, Key, Poll, RequestId, Subject, Task};
 

@@ -4,30 +4,30 @@
 //! [`gossip`], [`transfer`], `misplaced`, `detector`, `phi`, `buffer`, [`library`] and
 //! [`admission`]. Ours are [`retry`], [`reap`], `fence`, `bootstrap`, `routing` and `reconfigure`.
 
-pub mod admission;
+mod admission;
 mod bootstrap;
 mod buffer;
 pub mod coordinator;
-pub mod detector;
+mod detector;
 mod disk;
 mod fence;
 mod forward;
-pub mod get;
-pub mod gossip;
-pub mod handoff;
+mod get;
+mod gossip;
+mod handoff;
 pub mod library;
 mod misplaced;
-pub mod not_mine;
+mod not_mine;
 mod phi;
-pub mod put;
+mod put;
 mod read_repair;
-pub mod reap;
+mod reap;
 mod reconfigure;
 mod replica;
-pub mod retry;
+mod retry;
 mod routing;
 pub mod sync;
-pub mod transfer;
+mod transfer;
 mod validation;
 
 use alloc::boxed::Box;

@@ -164,7 +164,7 @@ pub enum Standing {
 /// A node that answered, and the place of the preference list that it fills. Made from a
 /// [`Replica`](crate::Replica).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Responder {
+pub(crate) struct Responder {
     /// The node that answered.
     pub node: NodeId,
     /// The primary of the place: the node itself, or the one that a fallback replaces.
@@ -187,7 +187,7 @@ pub struct Responder {
 /// assert_eq!(tally.answered(Responder { node: n4, place: n2 }), Standing::Met);
 /// ```
 #[derive(Clone, Debug)]
-pub struct Tally {
+pub(crate) struct Tally {
     demand: Demand,
     /// N.
     all: u8,
@@ -202,7 +202,7 @@ pub struct Tally {
 
 impl Tally {
     /// Begins a count over `all` places.
-    pub fn new(demand: Demand, all: u8) -> Self {
+    pub(crate) fn new(demand: Demand, all: u8) -> Self {
         Tally {
             demand,
             all,
@@ -214,19 +214,19 @@ impl Tally {
     }
 
     /// Counts an answer of a replica that has something.
-    pub fn answered(&mut self, by: impl Into<Responder>) -> Standing {
+    pub(crate) fn answered(&mut self, by: impl Into<Responder>) -> Standing {
         let Responder { node, place } = by.into();
         self.count(place, node)
     }
 
     /// Counts the answer of a replica that has nothing.
-    pub fn answered_nothing(&mut self, by: impl Into<Responder>) -> Standing {
+    pub(crate) fn answered_nothing(&mut self, by: impl Into<Responder>) -> Standing {
         let Responder { node, place } = by.into();
         self.count_nothing(place, node)
     }
 
     /// As [`Tally::answered`], which cannot confuse the two arguments.
-    pub fn count(&mut self, place: NodeId, by: NodeId) -> Standing {
+    pub(crate) fn count(&mut self, place: NodeId, by: NodeId) -> Standing {
         self.places.insert(place);
         self.empty.remove(&place);
         if by == place {
@@ -236,7 +236,7 @@ impl Tally {
     }
 
     /// As [`Tally::answered_nothing`], which cannot confuse the two arguments.
-    pub fn count_nothing(&mut self, place: NodeId, by: NodeId) -> Standing {
+    pub(crate) fn count_nothing(&mut self, place: NodeId, by: NodeId) -> Standing {
         if self.demand.not_found == NotFound::Counts {
             return self.count(place, by);
         }
@@ -250,7 +250,7 @@ impl Tally {
     }
 
     /// The state of the quorum.
-    pub fn standing(&self) -> Standing {
+    pub(crate) fn standing(&self) -> Standing {
         let Demand { needed, strictness, not_found } = self.demand;
         let (full, empty) = (self.counted(), self.empty.len() as u8);
         let (primaries, own) = (self.primaries.len() as u8, strictness.primaries(needed));
@@ -271,17 +271,17 @@ impl Tally {
     }
 
     /// The number of places whose answer counts.
-    pub fn counted(&self) -> u8 {
+    pub(crate) fn counted(&self) -> u8 {
         self.places.len() as u8
     }
 
     /// The number of places that have nothing, where that does not count as an answer.
-    pub fn empty(&self) -> u8 {
+    pub(crate) fn empty(&self) -> u8 {
         self.empty.len() as u8
     }
 
     /// The unmet condition: the answers so far, and the answers needed.
-    pub fn shortfall(&self) -> (u8, u8) {
+    pub(crate) fn shortfall(&self) -> (u8, u8) {
         let Demand { needed, strictness, .. } = self.demand;
         if self.counted() < needed {
             return (self.counted(), needed);
@@ -290,7 +290,7 @@ impl Tally {
     }
 
     /// What the request needs.
-    pub fn demand(&self) -> Demand {
+    pub(crate) fn demand(&self) -> Demand {
         self.demand
     }
 }

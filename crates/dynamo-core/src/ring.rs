@@ -35,11 +35,8 @@ use layout::Pinned;
 pub use layout::{Layout, ScaleSetting};
 pub use position::{Partition, Position, Range};
 pub use preference::{PreferenceList, Replica, Role};
-#[doc(hidden)]
-pub use primaries::Primaries;
-#[doc(hidden)]
-pub use scale::Scale;
-pub use strategy::{BadRing, MAX_RANGES, Member, Strategy};
+use scale::Scale;
+pub use strategy::{BadRing, Member, Strategy};
 use tokens::Token;
 
 use crate::id::{Key, NodeId};

@@ -32,12 +32,13 @@ use core::ops::Bound;
 use serde::{Deserialize, Serialize};
 
 pub(crate) use apply::{Rules, Slots};
-pub use buffered::Buffered;
-pub use log::{Log, Recovery};
-pub use memory::Memory;
+use buffered::Buffered;
+use log::Log;
+pub use log::Recovery;
+use memory::Memory;
 pub use operation::{Operation, Outcome, Removal};
 
-pub use crate::id::{Slot, Store};
+pub(crate) use crate::id::{Slot, Store};
 
 use crate::id::Boot;
 use crate::membership::History;

@@ -22,9 +22,9 @@ use core::fmt;
 
 use serde::{Deserialize, Serialize};
 
-pub use clocks::{Clocks, Version};
-pub use dotted::Dotted;
-pub use newest::Newest;
+use clocks::{Clocks, Version};
+use dotted::Dotted;
+use newest::Newest;
 
 use crate::clock::{Actor, CausalContext, Dot, VectorClock};
 use crate::collections::map;
@@ -140,17 +140,6 @@ impl Versions {
         Versions::Dotted(Shared::new(Dotted { context, siblings }))
     }
 
-    /// A set with vector clocks: the coordinator, clock and value of each version. Versions that
-    /// another clock covers are left out.
-    pub fn from_clocks(versions: impl IntoIterator<Item = (Actor, VectorClock, Sibling)>) -> Self {
-        let version = |(actor, clock, sibling)| Version::new(actor, clock, sibling);
-        let versions: Vec<Version> = versions.into_iter().map(version).collect();
-        match versions.is_empty() {
-            true => Versions::default(),
-            false => Versions::Clocks(Shared::new(Clocks::of(versions))),
-        }
-    }
-
     /// Whether there are no versions, and none have ever been known.
     pub fn is_empty(&self) -> bool {
         matches!(self, Versions::Dotted(set) if set.context.is_empty())
@@ -220,7 +209,7 @@ impl Versions {
 
     /// A new write with a vector clock of at most `most_pairs` pairs. It replaces all versions that
     /// its clock covers, even if the writer has not read them.
-    pub fn write_clock(
+    pub(crate) fn write_clock(
         &mut self,
         seen: &CausalContext,
         actor: Actor,
@@ -286,7 +275,7 @@ impl Versions {
 
     /// The context that the writer gets back for its write with this dot: what it sent plus the new
     /// write and nothing else, as far as the mode can express it.
-    pub fn seen_by_writer(&self, sent: &CausalContext, dot: Dot) -> CausalContext {
+    pub(crate) fn seen_by_writer(&self, sent: &CausalContext, dot: Dot) -> CausalContext {
         match self {
             Versions::Dotted(_) => {
                 let mut seen = sent.clone();

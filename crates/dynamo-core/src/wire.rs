@@ -75,7 +75,7 @@ pub fn hash<T: Serialize + ?Sized>(value: &T) -> Hash {
 }
 
 /// The hash of a list, without building the list.
-pub fn hash_of_all<I: ExactSizeIterator<Item: Serialize>>(items: I) -> Hash {
+pub(crate) fn hash_of_all<I: ExactSizeIterator<Item: Serialize>>(items: I) -> Hash {
     let mut digest = Digest::new();
     let _ = (&mut digest).collect_seq(items);
     Hash(digest.finish())

@@ -3,11 +3,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use dynamo_core::coordinator::{Answer, Round};
-use dynamo_core::quorum::{Demand, NotFound, Standing};
-use dynamo_core::{
-    Key, Member, NodeId, PreferenceList, Ring, Role, Strategy as Placement, Strictness,
-};
+use dynamo_core::node::coordinator::{Answer, Round};
+use dynamo_core::quorum::{Demand, Standing};
+use dynamo_core::ring::{PreferenceList, Role};
+use dynamo_core::{Key, Member, NodeId, NotFound, Ring, Strategy as Placement, Strictness};
 use proptest::prelude::*;
 
 fn list(nodes: u16, n: u8) -> PreferenceList {

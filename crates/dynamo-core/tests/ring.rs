@@ -3,10 +3,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use dynamo_core::{
-    BadRing, Key, Member, NodeId, Partition, Position, Replica, Ring, Strategy as Placement,
-    Strictness, Zone,
-};
+use dynamo_core::ring::{Partition, Position, Replica};
+use dynamo_core::{BadRing, Key, Member, NodeId, Ring, Strategy as Placement, Strictness, Zone};
 use proptest::prelude::*;
 
 /// This many neighbouring partitions have distinct owners where possible.

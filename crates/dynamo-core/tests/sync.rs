@@ -3,13 +3,14 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
+use dynamo_core::fact::ExchangeEnd;
+use dynamo_core::id::{Subject, Task, TaskKind};
 use dynamo_core::merkle::{Below, Path};
-use dynamo_core::node::put::Write;
-use dynamo_core::node::sync::{Compare, ExchangeEnd, Found, Hashes, Places};
+use dynamo_core::message::{Compare, Found, Hashes, Places, Write};
 use dynamo_core::{
     Boot, ClientId, Config, Duration, Effect, Effects, Endpoint, Engine, Fact, Input, Key,
     LocalTime, Message, Node, NodeId, Operation, Outcome, RequestId, Ring, Shared, Slot, Store,
-    Strategy, Subject, Task, TaskKind, Timer, Value, Versions, wire,
+    Strategy, Timer, Value, Versions, wire,
 };
 
 const A: NodeId = NodeId(1);
@@ -211,8 +212,11 @@ fn p27_a_tree_that_disagrees_with_its_disk_is_set_right_by_the_attempt_to_mend()
     cluster.nodes.get_mut(&A).expect("known").1.apply(LocalTime(0), update);
     let third = Input::Received {
         from: NodeId(3).into(),
-        message: Message::Write(dynamo_core::node::put::Write {
-            subject: dynamo_core::Subject::Request(RequestId { client: ClientId(1), operation: 2 }),
+        message: Message::Write(dynamo_core::message::Write {
+            subject: dynamo_core::id::Subject::Request(RequestId {
+                client: ClientId(1),
+                operation: 2,
+            }),
             slot: slot(&key),
             versions: versions(&key, 2),
         }),

@@ -1,8 +1,8 @@
 //! The cluster that curves are about, in a line, so that a reader knows whether they apply to hers.
 
-use dynamo_sim::latency::Model;
+use dynamo_sim::latency::{Latency, Model};
 use dynamo_sim::script::{Line, Rate};
-use dynamo_sim::{Latency, Script, english};
+use dynamo_sim::{Script, english};
 
 use crate::experiment::{Axis, changes, is_request, setup_of_requests};
 use crate::picture::time;

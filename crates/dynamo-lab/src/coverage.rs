@@ -3,11 +3,11 @@
 //! missed.
 
 use dynamo_core::collections::{Map, Set};
-use dynamo_core::{Change, Fact, NodeId, Outcome, Refusal, Store};
-use dynamo_sim::disk::DiskFault;
-use dynamo_sim::script::{COMMANDS, Command, OperationKind};
-use dynamo_sim::trace::{Ended, Loss};
-use dynamo_sim::{EventId, Finding, Record, Status, TraceEvent};
+use dynamo_core::effect::Refusal;
+use dynamo_core::{Change, Fact, NodeId, Outcome, Store};
+use dynamo_sim::script::{COMMANDS, OperationKind};
+use dynamo_sim::trace::{DiskFault, Ended, EventId, Loss, Record};
+use dynamo_sim::{Command, Finding, Status, TraceEvent};
 
 /// Commands that random runs do not draw. The first two only fix what chance decides anyway; two
 /// processes of one identity must violate a check.
@@ -43,7 +43,7 @@ const OTHERS: [&str; 25] = [
 ];
 
 /// Everything that must come up, in the order in which it is shown.
-pub fn names() -> Vec<&'static str> {
+fn names() -> Vec<&'static str> {
     let commands = COMMANDS.iter().map(|spec| spec.name);
     let commands = commands.filter(|name| !NOT_DRAWN.contains(name));
     OTHERS.into_iter().chain(commands).chain(Fact::NAMES).collect()

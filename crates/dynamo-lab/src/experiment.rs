@@ -13,19 +13,20 @@ use std::fmt;
 use std::str::FromStr;
 
 use dynamo_core::Change;
+use dynamo_sim::chance::Seed;
 use dynamo_sim::script::{
     FIELDS, Line, OperationKind, SETTINGS, Trigger, did_you_mean, nearest, setting_name,
     standard_term,
 };
-use dynamo_sim::settings::Settings;
-use dynamo_sim::{Command, Moment, Script, Seed, Setup};
+use dynamo_sim::view::Settings;
+use dynamo_sim::{Command, Moment, Script, Setup};
 
 use crate::rejection::foreseen;
 
 const EXPECTED_AXIS: &str = "NAME=VALUES, such as r=1..3 or loss=0,1%,5%";
 
 /// The most combinations of values.
-pub const MAX_CELLS: usize = 1_000;
+const MAX_CELLS: usize = 1_000;
 
 /// Fields of the command `workload` that can vary, too.
 const LOAD: [&str; 7] = ["clients", "rate", "reads", "keys", "skew", "length", "deletes"];
@@ -40,7 +41,7 @@ pub struct Axis {
 }
 
 /// What can vary, in the order in which forms list it.
-pub fn names() -> impl Iterator<Item = &'static str> {
+pub(crate) fn names() -> impl Iterator<Item = &'static str> {
     SETTINGS.iter().map(|spec| spec.name).filter(|name| *name != "seed").chain(LOAD)
 }
 
@@ -108,7 +109,6 @@ pub fn name(values: &[(String, String)]) -> String {
 }
 
 /// A sentence about one combination: `r=1 w=2: ...`.
-#[doc(hidden)]
 pub fn labelled(values: &[(String, String)], sentence: &str) -> String {
     if values.is_empty() { sentence.into() } else { format!("{}: {sentence}", name(values)) }
 }
@@ -131,7 +131,6 @@ impl Experiment {
 
     /// The same with a template for each combination. A script has only numbers, so `r=quorum`
     /// follows a varied N only if its text is read again.
-    #[doc(hidden)]
     pub fn with_templates(
         template: impl Fn(&[(String, String)]) -> Result<Script, String>,
         axes: &[Axis],

@@ -1,7 +1,8 @@
 //! A run that violates a check, made small, and what a person needs to play it again.
 
 use dynamo_core::Node;
-use dynamo_sim::{Actor, Script};
+use dynamo_sim::Script;
+use dynamo_sim::world::Actor;
 
 use crate::judge::{judge_until_violation_with, violates_with};
 use crate::shrink::shrink;

@@ -2,11 +2,12 @@
 
 use dynamo_check::oracle::{Cause, Change, Oracle};
 use dynamo_core::collections::Set;
-use dynamo_core::{Key, MessageKind, RequestId, Sibling, Store};
+use dynamo_core::message::MessageKind;
+use dynamo_core::{Key, RequestId, Sibling, Store};
 use dynamo_sim::script::{Line, MessageFault, MessageRef, OperationKind};
 use dynamo_sim::swarm::{FaultKind, PutMix};
-use dynamo_sim::trace::{Ended, Started};
-use dynamo_sim::{Command, EventId, Moment, Record, Script, Setup, TraceEvent};
+use dynamo_sim::trace::{Ended, EventId, Record, Started};
+use dynamo_sim::{Command, Moment, Script, Setup, TraceEvent};
 
 /// A surprising event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

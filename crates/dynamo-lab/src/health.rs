@@ -5,10 +5,11 @@ pub mod variant;
 
 use dynamo_check::audit::health::{Band, Health, Outcome, Response};
 use dynamo_core::Duration;
-use dynamo_scene::cost::TARGET;
+use dynamo_scene::inspect::cost::TARGET;
 use dynamo_scene::words::instant;
+use dynamo_sim::trace::{EventId, Trace};
 use dynamo_sim::view::requests::Completed;
-use dynamo_sim::{EventId, Run, Time, Trace, View};
+use dynamo_sim::{Run, Time, View};
 
 use crate::csv;
 use crate::histogram::{Example, Histogram};
@@ -62,7 +63,6 @@ impl Interval {
 
     /// The gets and the puts that have ended in a view, each with the number of them, failed or not,
     /// that took longer than the paper's target. Stale reads count as ok.
-    #[doc(hidden)]
     pub fn gets_and_puts(view: &View) -> [(Interval, usize); 2] {
         let mut both = <[(Interval, usize); 2]>::default();
         for request in view.requests.values().filter_map(|it| Completed::of(it)) {

@@ -12,13 +12,11 @@ const NEVER: u16 = u16::MAX;
 
 /// The samples that a percentile needs before it is shown anywhere: enough that five lie above it.
 /// That is 10 for the median, 500 for p99 and 5,000 for p99.9, and gives it an upper confidence bound.
-#[doc(hidden)]
-pub const fn samples_needed(thousandths: u64) -> u64 {
+pub(crate) const fn samples_needed(thousandths: u64) -> u64 {
     5_000_u64.div_ceil(1_000 - thousandths)
 }
 
 /// Why a percentile is missing.
-#[doc(hidden)]
 pub const TOO_FEW_SAMPLES: &str =
     "The median needs 10 samples, p99 needs 500, and p99.9 needs 5,000.";
 
@@ -114,7 +112,7 @@ impl Histogram {
     }
 
     /// How many values are within a bucket of this one.
-    pub fn near(&self, value: u64) -> u64 {
+    pub(crate) fn near(&self, value: u64) -> u64 {
         let index = index(value);
         let near = index.saturating_sub(1)..=index.saturating_add(1).min(NEVER - 1);
         near.filter_map(|index| self.0.get(&index)).map(|bucket| bucket.count).sum()
@@ -172,13 +170,12 @@ impl Histogram {
     }
 
     /// [`Histogram::percentile`], if there are enough samples to show it.
-    #[doc(hidden)]
     pub fn estimate(&self, thousandths: u64) -> Option<Point> {
         self.percentile(thousandths).filter(|_| self.total() >= samples_needed(thousandths))
     }
 
     /// Between which values the percentile would be 95 times in 100.
-    pub fn percentile_range(&self, thousandths: u64) -> Option<(Point, Point)> {
+    pub(crate) fn percentile_range(&self, thousandths: u64) -> Option<(Point, Point)> {
         let (low, _, high) = self.ranks(thousandths);
         self.at_rank(low).zip(self.at_rank(high))
     }
@@ -205,7 +202,7 @@ impl From<Vec<Row>> for Histogram {
 
 /// Between which shares the true one is 95 times in 100, if `hits` of `total` were counted (Wilson's
 /// interval).
-pub fn share_range(hits: u64, total: u64) -> (f64, f64) {
+pub(crate) fn share_range(hits: u64, total: u64) -> (f64, f64) {
     if total == 0 {
         return (0.0, 1.0);
     }

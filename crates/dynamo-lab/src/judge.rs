@@ -2,8 +2,9 @@
 
 use dynamo_check::Checks;
 use dynamo_core::Node;
-use dynamo_sim::world::Truncation;
-use dynamo_sim::{Actor, EventId, Finding, Progress, Record, Recorder, Script, Status, World};
+use dynamo_sim::trace::{EventId, Record, Recorder};
+use dynamo_sim::world::{Actor, Progress, Truncation, World};
+use dynamo_sim::{Finding, Script, Status};
 
 use crate::coverage::Coverage;
 
@@ -75,7 +76,7 @@ pub fn judge_until_violation(script: &Script) -> Verdict {
 }
 
 /// The same with `A` as its nodes.
-pub fn judge_until_violation_with<A: Actor + Clone + 'static>(script: &Script) -> Verdict {
+pub(crate) fn judge_until_violation_with<A: Actor + Clone + 'static>(script: &Script) -> Verdict {
     play::<A>(script, Checks::all::<A>(script), true)
 }
 

@@ -27,42 +27,47 @@
 //! assert_eq!(small.lines.len(), 2, "{small}");
 //! # Ok::<(), dynamo_sim::ParseError>(())
 //! ```
+#![deny(unreachable_pub)]
 
+#[doc(hidden)]
 pub mod cluster;
+#[doc(hidden)]
 pub mod coverage;
+#[doc(hidden)]
 pub mod csv;
+#[doc(hidden)]
 pub mod experiment;
+#[doc(hidden)]
 pub mod failure;
+#[doc(hidden)]
 pub mod goal;
 #[doc(hidden)]
 pub mod health;
+#[doc(hidden)]
 pub mod histogram;
+#[doc(hidden)]
 pub mod judge;
+#[doc(hidden)]
 pub mod measure;
+#[doc(hidden)]
 pub mod picture;
+#[doc(hidden)]
 pub mod questions;
 mod quorums;
 #[doc(hidden)]
 pub mod rejection;
+#[doc(hidden)]
 pub mod result;
 #[doc(hidden)]
 pub mod risks;
+#[doc(hidden)]
 pub mod search;
+#[doc(hidden)]
 pub mod shrink;
+#[doc(hidden)]
 pub mod study;
 #[doc(hidden)]
 pub mod tune;
 
-pub use coverage::Coverage;
-pub use experiment::{Axis, Cell, Experiment};
-pub use failure::{Failure, failure, failure_with, small_with};
-pub use goal::{Goal, GoalEvent};
-pub use histogram::{Example, Histogram, Point};
-pub use judge::{
-    Verdict, judge, judge_until_violation, judge_until_violation_with, judge_with, violates_with,
-};
-pub use measure::{Measure, Sample, measure};
-pub use questions::{QUESTIONS, Question, Shows};
-pub use result::CellResult;
-pub use search::{CounterexampleSearch, Found, SearchStatus};
+pub use judge::{Verdict, judge};
 pub use shrink::shrink;

@@ -13,9 +13,7 @@ use crate::histogram::{Example, Histogram, share_range};
 use crate::measure::{Measure, balance_fraction};
 use crate::questions::{Published, Shows};
 use crate::result::CellResult;
-#[doc(hidden)]
-pub use labels::combination;
-pub use labels::{RATE_LABEL, SKEW_LABEL, STRATEGY_1, STRATEGY_2, STRATEGY_3};
+pub use labels::{RATE_LABEL, SKEW_LABEL, STRATEGY_1, STRATEGY_2, STRATEGY_3, combination};
 
 /// The label of resurrected values.
 pub const RESURRECTED: &str = "Resurrected values per run";

@@ -29,7 +29,7 @@ pub enum Staleness {
 impl Quorums {
     /// How many replicas that confirmed a put every get hears from. A fallback weakens both quorums:
     /// it can confirm the put, hand off its hint, and then reply to the get without it.
-    pub fn overlap(self) -> u8 {
+    pub(crate) fn overlap(self) -> u8 {
         (self.r + self.w).saturating_sub(self.n + 2 * self.fallbacks)
     }
 
@@ -49,12 +49,12 @@ impl Quorums {
     }
 
     /// The fewest lost disks that lose a confirmed write.
-    pub fn disks_to_lose(self) -> u8 {
+    pub(crate) fn disks_to_lose(self) -> u8 {
         self.w
     }
 
     /// The fewest nodes down that leave too few for a quorum of this size.
-    pub fn nodes_to_block(self, quorum: u8) -> u8 {
+    pub(crate) fn nodes_to_block(self, quorum: u8) -> u8 {
         (self.candidates() + 1).saturating_sub(quorum)
     }
 }

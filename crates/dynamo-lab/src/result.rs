@@ -4,7 +4,8 @@
 use std::ops::Range;
 
 use dynamo_core::collections::Map;
-use dynamo_sim::{ParseError, Script, Seed, Time};
+use dynamo_sim::chance::Seed;
+use dynamo_sim::{ParseError, Script, Time};
 use serde::{Deserialize, Serialize};
 
 use crate::experiment::{Cell, Experiment};

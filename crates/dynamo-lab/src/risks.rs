@@ -8,7 +8,9 @@ mod mending;
 mod outage;
 mod rehearsal;
 
-use dynamo_core::{CoordinatorChoice, EngineKind, NotFound, Strictness, Versioning};
+use dynamo_core::config::CoordinatorChoice;
+use dynamo_core::storage::EngineKind;
+use dynamo_core::{NotFound, Strictness, Versioning};
 use dynamo_sim::{Setup, View};
 
 pub use crate::quorums::{Quorums, Staleness};

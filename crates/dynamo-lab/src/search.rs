@@ -2,10 +2,11 @@
 //! is then made small. It all goes on in slices, so that the caller can show its progress and stop.
 
 use dynamo_core::Duration;
+use dynamo_sim::script::Trigger;
 use dynamo_sim::swarm::{FaultKind, script_with};
-use dynamo_sim::{
-    EventId, Moment, Progress, Record, Recorder, Script, Setup, Time, World, script::Trigger,
-};
+use dynamo_sim::trace::{EventId, Record, Recorder};
+use dynamo_sim::world::{Progress, World};
+use dynamo_sim::{Moment, Script, Setup, Time};
 
 use crate::goal::{Goal, GoalEvent, GoalWatcher};
 

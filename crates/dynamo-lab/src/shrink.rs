@@ -4,7 +4,7 @@
 //! This works because chance is hashed from names: a line that is removed changes the fate of no
 //! other message.
 
-use dynamo_core::Quorum;
+use dynamo_core::quorum::Quorum;
 use dynamo_sim::script::{FIELDS, OperationCommand, Trigger};
 use dynamo_sim::{Command, Moment, Script, Setup, Time};
 

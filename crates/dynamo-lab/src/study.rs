@@ -2,7 +2,8 @@
 
 mod batch;
 
-use dynamo_sim::{Progress, Seed, World};
+use dynamo_sim::chance::Seed;
+use dynamo_sim::world::{Progress, World};
 
 use crate::experiment::Experiment;
 use crate::measure::{Meter, Scope, Sides};

@@ -35,10 +35,10 @@ pub use choice::{Role, Verdict};
 pub use configuration::Configuration;
 pub use figures::{Figure, Figures};
 pub use grid::{Outcome, Tone};
-pub use guarantees::{Requirement, Requirements};
+pub use guarantees::Requirement;
+use guarantees::Requirements;
 pub(crate) use inputs::quantiles;
 pub use inputs::{Input, Inputs, Scenario, System};
-pub use plot::Plot;
 
 /// The smallest share of reads or of writes for which the default runs give enough samples.
 const RAREST: f64 = 0.05;
@@ -134,7 +134,6 @@ impl Tuning {
     }
 
     /// The runs that give enough reads and writes for the target percentile, however rare one is.
-    #[doc(hidden)]
     pub fn runs_needed(&self) -> u64 {
         self.traffic(self.inputs.scenario).runs(samples_needed(self.inputs.percentile), 0.0)
     }

@@ -3,7 +3,8 @@
 use dynamo_check::audit::{Anomaly, Audit, Unseen};
 use dynamo_core::{ClientId, RequestId};
 use dynamo_lab::measure::{Measure, measure};
-use dynamo_sim::{EventId, Run, Script, Time};
+use dynamo_sim::trace::EventId;
+use dynamo_sim::{Run, Script, Time};
 
 fn script(text: &str) -> Script {
     format!("dynamo 1\nsetup {}\n", text.replace("; ", "\n")).parse().expect("a valid script")

@@ -1,8 +1,10 @@
 //! Siblings per read, resurrected values and keys moved.
 
 use dynamo_core::{Fact, Key};
+use dynamo_lab::measure::{Measure, measure};
 use dynamo_lab::picture::picture;
-use dynamo_lab::{CellResult, Measure, Shows, measure};
+use dynamo_lab::questions::Shows;
+use dynamo_lab::result::CellResult;
 use dynamo_sim::{Run, Script, TraceEvent};
 
 fn script(text: &str) -> Script {
@@ -114,7 +116,7 @@ fn a_removal_and_a_wipe_move_the_keys_of_that_node_and_an_outage_moves_none() {
 fn deletes_can_vary_although_the_workload_does_not_mention_them() {
     let template = script("nodes=3\nat 0s workload length=1s\nuntil 2s\n");
     let axes = ["deletes=0,0.2".parse().unwrap()];
-    let cells = dynamo_lab::Experiment::new(&template, &axes).unwrap().cells;
+    let cells = dynamo_lab::experiment::Experiment::new(&template, &axes).unwrap().cells;
     let has_deletes = cells.iter().map(|cell| cell.script.to_string().contains("deletes=0.2"));
     assert_eq!(has_deletes.collect::<Vec<_>>(), [false, true]);
 }

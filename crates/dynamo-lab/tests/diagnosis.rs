@@ -3,7 +3,8 @@
 use dynamo_check::audit::Audit;
 use dynamo_check::diagnosis::{Diagnosis, diagnose};
 use dynamo_core::{Key, NodeId, RequestId, Versioning};
-use dynamo_lab::{CounterexampleSearch, Goal, SearchStatus};
+use dynamo_lab::goal::Goal;
+use dynamo_lab::search::{CounterexampleSearch, SearchStatus};
 use dynamo_sim::explain::Question;
 use dynamo_sim::swarm::{FaultKind, PutMix, script_with};
 use dynamo_sim::trace::Ended;

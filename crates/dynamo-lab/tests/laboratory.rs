@@ -7,11 +7,13 @@ mod systems;
 #[path = "laboratory/tune.rs"]
 mod tune;
 
-use dynamo_core::CoordinatorChoice;
-use dynamo_lab::result::{merge, none_played};
-use dynamo_lab::{Axis, CellResult, Experiment, Measure, Sample, judge_until_violation, measure};
-use dynamo_sim::trace::Ended;
-use dynamo_sim::{EventId, Run, Script, Time, TraceEvent, swarm};
+use dynamo_core::config::CoordinatorChoice;
+use dynamo_lab::experiment::{Axis, Experiment};
+use dynamo_lab::judge::judge_until_violation;
+use dynamo_lab::measure::{Measure, Sample, measure};
+use dynamo_lab::result::{CellResult, merge, none_played};
+use dynamo_sim::trace::{Ended, EventId};
+use dynamo_sim::{Run, Script, Time, TraceEvent, swarm};
 
 /// Every message and every disk takes the time that it is given here.
 const STALE: &str = "dynamo 1

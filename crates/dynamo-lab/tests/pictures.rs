@@ -1,14 +1,16 @@
 //! Questions in slices, and their charts.
 
 use dynamo_core::wire;
+use dynamo_lab::experiment::{Axis, Experiment};
 use dynamo_lab::health::{self, Timeline};
 use dynamo_lab::histogram::TOO_FEW_SAMPLES;
+use dynamo_lab::measure::Measure;
 use dynamo_lab::picture::picture;
-use dynamo_lab::questions::question;
-use dynamo_lab::result::none_played;
+use dynamo_lab::questions::{QUESTIONS, Question, Shows, question};
+use dynamo_lab::result::{CellResult, none_played};
 use dynamo_lab::study::{Batch, Study};
-use dynamo_lab::{Axis, CellResult, Experiment, Measure, QUESTIONS, Question, Shows};
-use dynamo_sim::{EventId, Run, Time};
+use dynamo_sim::trace::EventId;
+use dynamo_sim::{Run, Time};
 
 fn experiment(question: &Question) -> Experiment {
     let axes = question.axes.iter().map(|axis| axis.parse().expect("an axis"));

@@ -10,10 +10,12 @@ use std::thread;
 
 use dynamo_core::Duration;
 use dynamo_lab::experiment;
+use dynamo_lab::experiment::{Axis, Experiment};
+use dynamo_lab::measure::{Measure, measure};
 use dynamo_lab::questions::{Published, question};
-use dynamo_lab::{Axis, Experiment, Measure, measure};
+use dynamo_sim::Script;
+use dynamo_sim::chance::Seed;
 use dynamo_sim::script::Trigger;
-use dynamo_sim::{Script, Seed};
 
 const RUNS: u64 = 10_000;
 const LIKELY: RangeInclusive<u64> = 1..=24;

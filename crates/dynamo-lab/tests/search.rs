@@ -1,7 +1,9 @@
 //! Searches for counterexamples.
 
 use dynamo_core::{Duration, Versioning};
-use dynamo_lab::{CounterexampleSearch, Found, Goal, SearchStatus, Verdict, judge};
+use dynamo_lab::goal::Goal;
+use dynamo_lab::search::{CounterexampleSearch, Found, SearchStatus};
+use dynamo_lab::{Verdict, judge};
 use dynamo_sim::latency::Model;
 use dynamo_sim::swarm::FaultKind;
 use dynamo_sim::{Run, Script, Setup};

@@ -3,8 +3,8 @@
 use dynamo_check::audit::Audit;
 use dynamo_core::{Change, Duration, RequestId};
 use dynamo_sim::script::{ContextChoice, Trigger, aliased_command};
-use dynamo_sim::trace::{Access, Ended, Started, TraceEvent};
-use dynamo_sim::{Command, EventId, Moment, Run, Script, Time};
+use dynamo_sim::trace::{Access, Ended, EventId, Started};
+use dynamo_sim::{Command, Moment, Run, Script, Time, TraceEvent};
 
 use crate::markdown::blocks;
 use crate::request::Request;
@@ -26,7 +26,6 @@ impl Step {
     }
 
     /// The same, without auditing the run again if the caller has an audit of it.
-    #[doc(hidden)]
     pub fn goal_reached_with(
         &self,
         run: &Run,
@@ -40,13 +39,11 @@ impl Step {
     }
 
     /// Why a run that has not reached this step's goal by `until` falls short.
-    #[doc(hidden)]
     pub fn feedback(&self, run: &Run, until: Moment) -> Vec<Block> {
         self.feedback_with(run, until, None)
     }
 
     /// The same with an audit of the run.
-    #[doc(hidden)]
     pub fn feedback_with(&self, run: &Run, until: Moment, audit: Option<&Audit>) -> Vec<Block> {
         let Some((goal, rules)) = self.exercise(run) else { return Vec::new() };
         let span = Span::new(run, &goal.solution, goal.from, until, audit);
@@ -75,7 +72,6 @@ impl Step {
     }
 
     /// Whether something has happened by `until` that the goal forbids, and that nothing can undo.
-    #[doc(hidden)]
     pub fn is_forfeited(&self, run: &Run, until: Moment, audit: Option<&Audit>) -> bool {
         let Some((goal, rules)) = self.exercise(run) else { return false };
         let results = results(&rules, &Span::new(run, &goal.solution, goal.from, until, audit));
@@ -84,7 +80,6 @@ impl Step {
     }
 
     /// Until when waiting can complete an attempt whose last action is at this time.
-    #[doc(hidden)]
     pub fn deadline(&self, run: &Run, last: Time) -> Moment {
         // A check is judged at the end of the script.
         let is_check = matches!(&self.act, Act::Goal(Goal { target: Target::Check(..), .. }));
@@ -93,7 +88,6 @@ impl Step {
     }
 
     /// Whether this step's solution reaches its goal if it begins no earlier than `time`.
-    #[doc(hidden)]
     pub fn is_solvable_at(&self, script: &Script, time: Time) -> bool {
         let Act::Goal(goal) = &self.act else { return true };
         let (mut goal, mut script) = (goal.clone(), script.clone());

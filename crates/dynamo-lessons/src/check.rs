@@ -7,7 +7,7 @@ use crate::markdown::{Block, Inline, plain};
 use crate::{Act, End, Lesson, Problem, Question, Step};
 
 /// A step has at most so many words.
-pub const MOST_WORDS: usize = 60;
+const MOST_WORDS: usize = 60;
 
 /// What would make a lesson say something false: an event that its run does not have, a prediction
 /// without a right answer.
@@ -93,7 +93,6 @@ fn run_end(run: &Run) -> Moment {
 
 /// The first goal of a lesson's Markdown that its own solution does not reach. Unlike an obstacle,
 /// this prevents only publishing, because such lessons have already been shared.
-#[doc(hidden)]
 pub fn unsolved(text: &str) -> Option<Problem> {
     let lesson: Lesson = text.parse().ok()?;
     lesson.steps.iter().enumerate().find_map(|(index, step)| {

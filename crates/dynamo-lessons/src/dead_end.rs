@@ -17,7 +17,6 @@ const RECOVERY: Duration = Duration::seconds(3);
 impl Step {
     /// Whether the solution works in the `start` script of the exercise, but not from `now` in the
     /// student's run: neither as a whole nor its rest, and not after undoing the student's faults.
-    #[doc(hidden)]
     pub fn is_solution_spoiled(&self, start: &Script, run: &Run, now: Moment) -> bool {
         let Act::Goal(goal) = &self.act else { return false };
         if now <= goal.from || goal.solution.is_empty() {

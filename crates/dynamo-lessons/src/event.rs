@@ -1,11 +1,10 @@
 //! What a step waits for, and what a reader is to bring about.
 
-use dynamo_check::CheckCursor;
+use dynamo_check::cursor::CheckCursor;
 use dynamo_core::Fact;
 use dynamo_sim::script::{Line, Pattern, Trigger, closest_events, event_name};
-use dynamo_sim::trace::TraceEvent;
-use dynamo_sim::until::{self, Condition};
-use dynamo_sim::{Command, EventId, Moment, Record, Run, Script, Setup, Trace};
+use dynamo_sim::trace::{Condition, EventId, Record, Trace, until};
+use dynamo_sim::{Command, Moment, Run, Script, Setup, TraceEvent};
 
 use crate::syntax::{GOAL, node_named};
 

@@ -14,7 +14,7 @@ const MODEL: usize = 1;
 const FIRST_SIBLING: usize = 2;
 
 /// The values against which a student's merge is judged.
-pub struct Conflict<'a> {
+pub(crate) struct Conflict<'a> {
     /// The author's merged value.
     pub model: &'a str,
     /// Each sibling, with the versions that it descends from.
@@ -41,7 +41,7 @@ struct Splitter {
 
 impl Conflict<'_> {
     /// The first thing that is wrong with a merged value, as a sentence.
-    pub fn flaw(&self, answer: &str) -> Option<String> {
+    pub(crate) fn flaw(&self, answer: &str) -> Option<String> {
         let mut texts = vec![Some(answer), Some(self.model)];
         texts.extend(self.siblings.iter().map(|it| Some(it.0)));
         let siblings = FIRST_SIBLING..texts.len();

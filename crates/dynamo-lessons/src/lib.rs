@@ -26,6 +26,7 @@
 //! | generated practice problems | `practice.rs` |
 //! | vector clocks that a student types | `typed_clock.rs` |
 //! | the built-in lessons and their order | `syllabus.rs` |
+#![deny(unreachable_pub)]
 
 mod attempt;
 mod check;
@@ -34,31 +35,26 @@ mod event;
 mod kept;
 mod live_view;
 mod markdown;
-#[doc(hidden)]
 pub mod practice;
 mod read;
 mod request;
 mod requirement;
-#[doc(hidden)]
 pub mod results;
-mod syllabus;
+pub mod syllabus;
 mod syntax;
 mod tab;
 mod timed;
-#[doc(hidden)]
 pub mod trials;
-#[doc(hidden)]
 pub mod typed_clock;
 
 use dynamo_sim::{Moment, Script};
 
-pub use check::{MOST_WORDS, obstacles, problems, terms, unsolved};
+pub use check::{obstacles, problems, terms, unsolved};
 pub use event::{Event, Goal, Target};
 pub use live_view::{ViewBlock, ViewOption};
 pub use markdown::{Block, Inline, plain};
-#[doc(hidden)]
 pub use read::warnings;
-pub use syllabus::{Chapter, Entry, Term, glossary, named, read_glossary, source, syllabus, term};
+pub use syllabus::{Chapter, Entry, glossary, named, read_glossary, source, syllabus, term};
 pub use tab::Tab;
 
 /// Whether a text is meant as a lesson and not as a run: only a lesson has blocks of code.
@@ -153,11 +149,9 @@ pub struct Question {
 
 impl Question {
     /// The end of a prompt that reveals that only one option is right.
-    #[doc(hidden)]
     pub const CHOOSE_ONE: &str = "Choose one.";
 
     /// Whether it has one right option, and its prompt says so.
-    #[doc(hidden)]
     pub fn is_single_choice(&self) -> bool {
         let says_so = match self.prompt.last() {
             Some(Block::Paragraph(text)) => plain(text).trim_end().ends_with(Question::CHOOSE_ONE),

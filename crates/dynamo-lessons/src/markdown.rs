@@ -82,10 +82,10 @@ impl Block {
 }
 
 /// A block and the line in which it begins.
-pub type Placed = (usize, Block);
+pub(crate) type Placed = (usize, Block);
 
 /// The blocks of a text.
-pub fn blocks(text: &str) -> Vec<Placed> {
+pub(crate) fn blocks(text: &str) -> Vec<Placed> {
     let mut blocks = reader::read(text, false);
     let (mut line, mut counted) = (1, 0);
     for (place, _) in &mut blocks {

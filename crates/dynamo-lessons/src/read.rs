@@ -13,7 +13,7 @@ use crate::markdown::{Block, Inline, Placed, blocks, plain};
 use crate::requirement::Rules;
 use crate::syntax::{problem, run};
 use crate::{Act, Answer, Lesson, MAX_BYTES, MAX_STEPS, Problem, Question, Step, ViewBlock};
-pub use action::act;
+pub(crate) use action::act;
 use unused::Warnings;
 
 /// The heading over the questions.
@@ -31,7 +31,6 @@ impl FromStr for Lesson {
 
 /// The lines of a lesson file that have no effect, each with its remedy. A file that cannot be
 /// read has an error instead.
-#[doc(hidden)]
 pub fn warnings(text: &str) -> Vec<Problem> {
     let mut reader = Reader::default();
     reader.read(text).map(|_| reader.warnings.into_problems()).unwrap_or_default()

@@ -1,11 +1,11 @@
 //! Finds the client request that an event belongs to.
 
 use dynamo_core::RequestId;
-use dynamo_sim::trace::{Access, Ended, Started, TraceEvent};
-use dynamo_sim::{EventId, Moment, Trace};
+use dynamo_sim::trace::{Access, Ended, EventId, Started, Trace};
+use dynamo_sim::{Moment, TraceEvent};
 
 /// A client request.
-pub struct Request<'a> {
+pub(crate) struct Request<'a> {
     pub started: &'a Started,
     pub sent: Moment,
     /// The command that sent it.
@@ -16,7 +16,7 @@ pub struct Request<'a> {
 
 impl<'a> Request<'a> {
     /// The request that an event belongs to.
-    pub fn of(trace: &'a Trace, event: EventId) -> Option<Self> {
+    pub(crate) fn of(trace: &'a Trace, event: EventId) -> Option<Self> {
         let (name, response) = match &trace.get(event)?.event {
             TraceEvent::OperationEnded { request, ended } => (request.to_string(), Some(ended)),
             TraceEvent::Noted { fact, .. } | TraceEvent::ClientNoted { fact, .. } => {
@@ -28,7 +28,7 @@ impl<'a> Request<'a> {
     }
 
     /// A request starts shortly before its events, so this searches backwards.
-    pub fn before(
+    pub(crate) fn before(
         trace: &'a Trace,
         event: EventId,
         is: &dyn Fn(RequestId) -> bool,
@@ -42,7 +42,7 @@ impl<'a> Request<'a> {
     }
 
     /// Whether the value written, or one of the values read, passes a test.
-    pub fn has_value(&self, test: impl Fn(&str) -> bool) -> bool {
+    pub(crate) fn has_value(&self, test: impl Fn(&str) -> bool) -> bool {
         match (&self.started.access, self.response) {
             (Access::Put { value: Some(value), .. }, _) => test(value.as_str()),
             (_, Some(Ended::Found { siblings })) => {

@@ -16,7 +16,7 @@ const EXPECTED: &str = "expected a requirement, optionally after `not`: `result 
 
 /// The lines of all `dynamo-require` blocks of a step.
 #[derive(Default)]
-pub struct Rules<'a> {
+pub(crate) struct Rules<'a> {
     pub requirements: Vec<Requirement<'a>>,
     /// Targets that count like the goal's own.
     pub alternatives: Vec<Target>,
@@ -24,7 +24,7 @@ pub struct Rules<'a> {
     pub missing: Option<&'a str>,
 }
 
-pub struct Requirement<'a> {
+pub(crate) struct Requirement<'a> {
     pub condition: Condition<'a>,
     pub is_negated: bool,
     /// What follows the keyword.
@@ -32,7 +32,7 @@ pub struct Requirement<'a> {
     message: Option<&'a str>,
 }
 
-pub enum Condition<'a> {
+pub(crate) enum Condition<'a> {
     Result(Wanted),
     Action(&'a str),
     Request(&'a str),
@@ -51,7 +51,12 @@ pub enum Condition<'a> {
 
 impl<'a> Rules<'a> {
     /// Adds a block whose opening fence is on line `fence`.
-    pub fn read(&mut self, fence: usize, code: &'a str, setup: &Setup) -> Result<(), Problem> {
+    pub(crate) fn read(
+        &mut self,
+        fence: usize,
+        code: &'a str,
+        setup: &Setup,
+    ) -> Result<(), Problem> {
         for (text, line) in code.lines().zip(fence + 1..) {
             let (word, rest) = first_word(text);
             match word.to_ascii_lowercase().as_str() {
@@ -88,7 +93,7 @@ impl<'a> Rules<'a> {
 
     /// The feedback on an unmet requirement. That on a command would give the solution away, so it
     /// waits until the student has reached the outcome in another way.
-    pub fn feedback(&self, unmet: &Requirement, span: &Span) -> String {
+    pub(crate) fn feedback(&self, unmet: &Requirement, span: &Span) -> String {
         let is_revealing =
             unmet.message.is_none() && unmet.result().is_some_and(Wanted::is_command);
         let is_missing = |it: &Wanted| is_revealing && !it.is_command() && !span.has(it);
@@ -99,7 +104,7 @@ impl<'a> Rules<'a> {
 
 impl Requirement<'_> {
     /// Whether it stays unmet once it is, whatever the student does next.
-    pub fn is_final(&self) -> bool {
+    pub(crate) fn is_final(&self) -> bool {
         self.is_negated
             && match &self.condition {
                 Condition::Action(_) => true,
@@ -176,7 +181,7 @@ fn condition<'a>(keyword: &str, text: &'a str, setup: &Setup) -> Option<Conditio
     })
 }
 
-pub fn contains(value: &str, text: &str) -> bool {
+pub(crate) fn contains(value: &str, text: &str) -> bool {
     value.to_lowercase().contains(&text.to_lowercase())
 }
 

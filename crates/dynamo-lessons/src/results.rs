@@ -13,8 +13,8 @@ use std::cell::OnceCell;
 
 use dynamo_check::audit::Audit;
 use dynamo_sim::script::Line;
-use dynamo_sim::trace::TraceEvent;
-use dynamo_sim::{Command, EventId, Moment, Record, Run, Setup};
+use dynamo_sim::trace::{EventId, Record};
+use dynamo_sim::{Command, Moment, Run, Setup, TraceEvent};
 
 use crate::syntax::node_named;
 pub use checklist::{Clicks, Condition};
@@ -48,7 +48,7 @@ pub(crate) struct Wanted {
 
 impl Wanted {
     /// Reads what follows `result`.
-    pub fn parse(text: &str, setup: &Setup) -> Result<Wanted, String> {
+    pub(crate) fn parse(text: &str, setup: &Setup) -> Result<Wanted, String> {
         let after_then = text.trim().strip_prefix("then ");
         let (name, mut rest) = first_word(after_then.unwrap_or(text));
         let kind = kinds::named(name).ok_or_else(|| {
@@ -97,17 +97,17 @@ impl Wanted {
     }
 
     /// Whether it is a state, such as a node being down, and not an event.
-    pub fn can_end(&self) -> bool {
+    pub(crate) fn can_end(&self) -> bool {
         matches!(self.kind.source, Source::UpToDate | Source::InEffect)
     }
 
     /// Whether it is something that a student does, and not an outcome.
-    pub fn is_command(&self) -> bool {
+    pub(crate) fn is_command(&self) -> bool {
         matches!(self.kind.source, Source::Command(_) | Source::InEffect)
     }
 
     /// Whether it holds after so many records, given its results.
-    pub fn holds(&self, results: &[Found], records: usize) -> bool {
+    pub(crate) fn holds(&self, results: &[Found], records: usize) -> bool {
         self.count(results, records) >= self.different
     }
 
@@ -170,7 +170,7 @@ pub(crate) struct Span<'a> {
 
 impl<'a> Span<'a> {
     /// Without an audit of the run, it makes one if a result needs it.
-    pub fn new(
+    pub(crate) fn new(
         run: &'a Run,
         solution: &'a [Line],
         from: Moment,
@@ -196,7 +196,7 @@ impl<'a> Span<'a> {
     }
 
     /// The results that match a line, in order.
-    pub fn results(&self, wanted: &Wanted) -> Vec<Found> {
+    pub(crate) fn results(&self, wanted: &Wanted) -> Vec<Found> {
         let key = |command| wanted.kind.command_key(command);
         let mut found = self.find(wanted.kind, wanted.key());
         found.retain(|found| match &wanted.command {
@@ -210,12 +210,12 @@ impl<'a> Span<'a> {
     }
 
     /// Whether a line holds at the end, whatever the lines above it.
-    pub fn has(&self, wanted: &Wanted) -> bool {
+    pub(crate) fn has(&self, wanted: &Wanted) -> bool {
         wanted.holds(&self.results(wanted), self.records.end)
     }
 
     /// What a student is told while a line does not hold, in Markdown.
-    pub fn feedback(&self, wanted: &Wanted, is_negated: bool) -> String {
+    pub(crate) fn feedback(&self, wanted: &Wanted, is_negated: bool) -> String {
         let Wanted { kind, phrase, .. } = wanted;
         let last = self.find(kind, wanted.key()).pop();
         let count = wanted.count(&self.results(wanted), self.records.end);

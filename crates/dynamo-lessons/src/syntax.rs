@@ -7,14 +7,14 @@ use dynamo_sim::{Moment, ParseError, Script, Setup, Time};
 use crate::Problem;
 
 /// The name of the goal that `result` lines define.
-pub const GOAL: &str = "result";
+pub(crate) const GOAL: &str = "result";
 
-pub fn problem(line: usize, text: impl Into<String>) -> Problem {
+pub(crate) fn problem(line: usize, text: impl Into<String>) -> Problem {
     Problem { line, text: text.into() }
 }
 
 /// The run of a lesson; the fence stands a line above its text.
-pub fn run(line: usize, code: &str) -> Result<Script, Problem> {
+pub(crate) fn run(line: usize, code: &str) -> Result<Script, Problem> {
     code.parse().map_err(|wrong: ParseError| {
         let example =
             wrong.example.as_ref().map(|line| format!(" Example: `{line}`")).unwrap_or_default();
@@ -27,7 +27,7 @@ pub fn run(line: usize, code: &str) -> Result<Script, Problem> {
 }
 
 /// Parses a line as part of a script, since `r=quorum` depends on the setup.
-pub fn solution(line: usize, text: &str, setup: &Setup) -> Result<Line, Problem> {
+pub(crate) fn solution(line: usize, text: &str, setup: &Setup) -> Result<Line, Problem> {
     let script = run(line, &format!("dynamo 1\nsetup {setup}\n{text}\n"));
     let script = script.map_err(|wrong| problem(line, wrong.text))?;
     // Each line is parsed alone, so it has no line above it to take its time from.
@@ -38,7 +38,7 @@ pub fn solution(line: usize, text: &str, setup: &Setup) -> Result<Line, Problem>
     }
 }
 
-pub fn moment(line: usize, text: &str) -> Result<Moment, Problem> {
+pub(crate) fn moment(line: usize, text: &str) -> Result<Moment, Problem> {
     match solution(line, &format!("at {text} heal"), &Setup::default())?.trigger {
         Trigger::At(moment) => Ok(moment),
         Trigger::When(_) => Ok(Moment::at(Time::ZERO)),
@@ -46,7 +46,7 @@ pub fn moment(line: usize, text: &str) -> Result<Moment, Problem> {
 }
 
 /// Reads `n3`, or a name that the setup gives to a node.
-pub fn node_named(name: &str, setup: &Setup) -> Option<NodeId> {
+pub(crate) fn node_named(name: &str, setup: &Setup) -> Option<NodeId> {
     let index = setup.layout.names.iter().position(|it| it.eq_ignore_ascii_case(name));
     index.map(|index| NodeId(index as u16 + 1)).or_else(|| node(name))
 }

@@ -8,7 +8,6 @@ use crate::{Act, End, Goal, Lesson, Step};
 
 impl Step {
     /// The time of its `until` line.
-    #[doc(hidden)]
     pub fn stop(&self) -> Option<Moment> {
         match &self.act {
             Act::Until(End::Time(time)) => Some(*time),
@@ -26,7 +25,6 @@ impl Step {
 
 impl Lesson {
     /// The script that a student sees at a step. It ends where the next solution begins.
-    #[doc(hidden)]
     pub fn script_at(&self, step: usize) -> Script {
         let mut script = self.script.clone();
         let Some(goal) = self.steps.iter().skip(step).find_map(Step::continued_goal) else {

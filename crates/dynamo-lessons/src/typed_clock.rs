@@ -134,7 +134,7 @@ fn entries(words: &[Word<'_>], as_pairs: bool) -> Result<Entries, String> {
 /// # Errors
 ///
 /// What to enter instead.
-pub fn clock(typed: &str) -> Result<Entries, String> {
+pub(crate) fn clock(typed: &str) -> Result<Entries, String> {
     clock_beside(typed, "")
 }
 

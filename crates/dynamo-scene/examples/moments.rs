@@ -4,13 +4,16 @@
 //! cargo run --example moments -- RUN FOLDER MILLISECONDS... [pick=n3] [eyes=n1] [key=cart]
 //! ```
 
+use std::error::Error;
 use std::path::Path;
-use std::{env, error::Error, fs};
+use std::{env, fs};
 
 use dynamo_core::{Key, NodeId};
+use dynamo_scene::pick::Pick;
 use dynamo_scene::stage::Drawing;
-use dynamo_scene::{Pick, STYLE, svg};
-use dynamo_sim::{Moment, PickName, Run, Time};
+use dynamo_scene::{STYLE, svg};
+use dynamo_sim::history::PickName;
+use dynamo_sim::{Moment, Run, Time};
 
 fn main() -> Result<(), Box<dyn Error>> {
     let arguments: Vec<String> = env::args().skip(1).collect();

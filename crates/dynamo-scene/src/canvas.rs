@@ -25,30 +25,30 @@ pub(crate) struct Canvas {
 }
 
 impl Canvas {
-    pub fn add(&mut self, class: &str, shape: Shape) -> &mut Item {
+    pub(crate) fn add(&mut self, class: &str, shape: Shape) -> &mut Item {
         let index = self.items.len();
         self.count += 1;
         self.items.push(Item::new(format!("shape.{}", self.count), class, shape));
         &mut self.items[index]
     }
 
-    pub fn line(&mut self, class: &str, from: Point, to: Point) -> &mut Item {
+    pub(crate) fn line(&mut self, class: &str, from: Point, to: Point) -> &mut Item {
         self.add(class, Shape::Line { from, to })
     }
 
-    pub fn text(&mut self, class: &str, at: Point, text: &str, size: f64, anchor: Anchor) {
+    pub(crate) fn text(&mut self, class: &str, at: Point, text: &str, size: f64, anchor: Anchor) {
         self.add(class, Shape::Text { at, text: text.into(), size, anchor });
     }
 
     /// A text on a rounded plate.
-    pub fn plate(&mut self, class: &str, area: Area, corner: f64, text: &str) {
+    pub(crate) fn plate(&mut self, class: &str, area: Area, corner: f64, text: &str) {
         let class = format!("plate {class}");
         self.add(&class, area.shape(corner));
         self.text(&class, area.at, text, TEXT, Anchor::Middle);
     }
 
     /// The head of an arrow.
-    pub fn tip(&mut self, class: &str, from: Point, to: Point) {
+    pub(crate) fn tip(&mut self, class: &str, from: Point, to: Point) {
         let length = from.distance(to).max(1.0);
         let (x, y) = ((to.x - from.x) / length, (to.y - from.y) / length);
         let barb = |side: f64| place(to.shifted(side * y - 9.0 * x, -side * x - 9.0 * y));

@@ -2,9 +2,7 @@
 //!
 //! Series differ in colour, and also in dashes and markers, which survive printing in grey.
 
-#[doc(hidden)]
 pub mod axes;
-#[doc(hidden)]
 pub mod export;
 
 use crate::shape::{Item, Point, Shape, place};
@@ -37,7 +35,6 @@ pub struct Scale {
 
 impl Scale {
     /// Where a value stands, from 0 to 1. What lies outside stands at the end.
-    #[doc(hidden)]
     pub fn part(&self, value: f64) -> f64 {
         let part = match self.is_log {
             true => libm::log(value.max(self.from) / self.from) / libm::log(self.to / self.from),
@@ -144,7 +141,6 @@ impl Chart {
     }
 
     /// The points without lines, in a room of this size. Those of the first line are small and grey.
-    #[doc(hidden)]
     pub fn scatter(&self, width: f64, height: f64) -> Vec<Item> {
         let mut items = Vec::new();
         let axes = self.paint_axes(42.0, width, height, &mut items);

@@ -278,7 +278,6 @@ fn became(view: &RequestView, letters: &Letters, names: Names<'_>) -> String {
 }
 
 /// Marks whatever differs on a ring: the nodes and the clients that have to do with it.
-#[doc(hidden)]
 pub fn marks(view: &View, size: Size, differences: &[Aspect]) -> Vec<Item> {
     let plan = Plan::of(view, size);
     let mut items = Vec::new();

@@ -17,8 +17,10 @@ mod members;
 mod tombstones;
 
 pub use change::{Stall, unfinished};
-pub use copies::{Copies, Lack, Stored, is_write_pending};
+pub use copies::{Copies, Stored, is_write_pending};
 pub(crate) use copies::{has_siblings, hints, stored, stores_superseded};
-pub use faults::{NodeFault, Obstacle, has_outage, link_resets};
-pub use members::{Standing, departed, has_departed};
-pub use tombstones::Tombstones;
+pub(crate) use faults::has_outage;
+pub use faults::{NodeFault, Obstacle, link_resets};
+pub use members::has_departed;
+pub(crate) use members::{Standing, departed};
+pub(crate) use tombstones::Tombstones;

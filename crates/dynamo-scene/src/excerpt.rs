@@ -58,7 +58,6 @@ pub fn of(value: &str, others: &[Value], fits: &dyn Fn(&str) -> bool) -> String 
 }
 
 /// The number of bytes with which a value begins like the most similar of some other values.
-#[doc(hidden)]
 pub fn shared_start(value: &str, others: &[&str]) -> usize {
     let rivals = others.iter().filter(|other| **other != value);
     rivals.map(|other| common(value, other)).max().unwrap_or(0)

@@ -1,7 +1,7 @@
 //! How far the latest membership change has spread (4.8.1, 4.9).
 
-use dynamo_core::membership::Stamp;
-use dynamo_core::{Change, NodeId, Stage};
+use dynamo_core::membership::{Stage, Stamp};
+use dynamo_core::{Change, NodeId};
 use dynamo_sim::View;
 
 /// A membership change and the nodes that know it.

@@ -6,15 +6,16 @@
 
 mod marks;
 mod page;
-pub(crate) mod paint;
-pub(crate) mod read;
+mod paint;
+mod read;
 mod rungs;
 
-use dynamo_sim::EventId;
+use dynamo_sim::trace::EventId;
 
-pub use crate::words::{Life, Source};
-#[doc(hidden)]
-pub use {page::Page, paint::Context, read::Events, read::Scope};
+pub use crate::words::Source;
+pub use page::Page;
+pub use paint::Context;
+pub use read::{Events, Scope};
 
 use crate::pick::Pick;
 use crate::shape::Point;

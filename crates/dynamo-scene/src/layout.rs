@@ -24,21 +24,21 @@ pub(crate) mod way;
 use dynamo_core::collections::{Map, map};
 use std::f64::consts::TAU;
 
-use dynamo_core::{ClientId, NodeId, Position};
+use dynamo_core::ring::Position;
+use dynamo_core::{ClientId, NodeId};
 use dynamo_sim::View;
 
 use crate::overview::Mode;
 use crate::shape::{Point, number, place};
 use area::Area;
-pub(crate) use detail::Detail;
-#[doc(hidden)]
+use detail::Detail;
 pub use seats::Seats;
-pub use way::Way;
+pub(crate) use way::Way;
 
 /// The width of a scene of the default size.
 pub const WIDTH: f64 = 700.0;
 /// The height of a scene of the default size.
-pub const HEIGHT: f64 = 620.0;
+pub(crate) const HEIGHT: f64 = 620.0;
 /// The centre of the ring at the default size.
 pub const CENTRE: Point = Point::new(350.0, 320.0);
 /// The radius of the ring at the default size.
@@ -47,7 +47,6 @@ pub const BAND: f64 = 232.0;
 pub(crate) const MARGIN: f64 = 4.0;
 
 /// The size of a picture in CSS pixels, and the mode that it is laid out for.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Size {
     /// Its width.
@@ -63,7 +62,6 @@ pub struct Size {
 }
 
 /// What decides the seats of a magnified ring.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Lens {
     /// The position of the key.
@@ -76,7 +74,6 @@ pub struct Lens {
 }
 
 /// The nodes that have given their room to those of a key, clockwise.
-#[doc(hidden)]
 pub fn small_nodes(view: &View, size: Size) -> Vec<NodeId> {
     lens::place(view, size).1.small
 }
@@ -176,7 +173,7 @@ pub(crate) fn spread_between(angles: &[f64], gap: f64, end: f64) -> Vec<f64> {
 }
 
 /// An arc around any centre, clockwise, as path commands. A full turn is drawn as two halves.
-pub fn arc(centre: Point, radius: f64, from: f64, to: f64) -> String {
+pub(crate) fn arc(centre: Point, radius: f64, from: f64, to: f64) -> String {
     let at = |angle: f64| place(around(centre, angle, radius));
     let r = number(radius);
     if to - from >= TAU - 1e-6 {

@@ -3,12 +3,12 @@
 
 use dynamo_core::collections::{Map, Set, map};
 
-use dynamo_core::node::get::GetOutcome;
+use dynamo_core::message::GetOutcome;
 use dynamo_core::{Key, Message, RequestId, Versions};
 use dynamo_sim::View;
 
 /// How many hues there are before they repeat; the letter tells apart what the hue does not.
-pub const HUES: usize = 8;
+const HUES: usize = 8;
 
 /// The letter of the version with this number: A to Z, then AA, AB, ...
 pub fn letter(index: usize) -> String {
@@ -24,7 +24,6 @@ pub fn letter(index: usize) -> String {
 
 /// The letter and the number of a label such as `D3` or `v12`, which is short enough to name a
 /// version.
-#[doc(hidden)]
 pub fn parse_label(text: &str) -> Option<(char, u32)> {
     let first = text.chars().next().filter(char::is_ascii_alphabetic)?;
     let digits = &text[1..];
@@ -35,7 +34,6 @@ pub fn parse_label(text: &str) -> Option<(char, u32)> {
 }
 
 /// Whether a version is named by its value, which then is not shown a second time.
-#[doc(hidden)]
 pub fn is_own_label(name: &str, value: &str) -> bool {
     name == value && parse_label(name).is_some()
 }
@@ -83,7 +81,7 @@ impl Letters {
     }
 
     /// Whether this is the key that has the letters.
-    pub fn is_about(&self, key: &Key) -> bool {
+    pub(crate) fn is_about(&self, key: &Key) -> bool {
         self.key.as_ref() == Some(key)
     }
 

@@ -31,9 +31,12 @@
 //! | `phrases` | names and short descriptions |
 //! | `condition` | the members, what replicas lack, what blocks a change, and the active faults |
 //! | `layout`, `network`, `mark`, `letters`, `excerpt`, `pick`, `shape`, `svg` | positions, reachability, message styles, version labels, shortened values, selection, shapes and SVG output |
+#![deny(unreachable_pub)]
 
 mod canvas;
+#[doc(hidden)]
 pub mod chart;
+#[doc(hidden)]
 pub mod compare;
 #[doc(hidden)]
 pub mod condition;
@@ -41,43 +44,45 @@ pub mod condition;
 pub mod excerpt;
 #[doc(hidden)]
 pub mod film;
+#[doc(hidden)]
 pub mod gossip;
+#[doc(hidden)]
 pub mod inspect;
 #[doc(hidden)]
 pub mod json;
+#[doc(hidden)]
 pub mod ladder;
+#[doc(hidden)]
 pub mod layout;
+#[doc(hidden)]
 pub mod letters;
 mod mark;
 #[doc(hidden)]
 pub mod network;
 #[doc(hidden)]
 pub mod overview;
-mod palette;
+#[doc(hidden)]
+pub mod palette;
 mod phrases;
+#[doc(hidden)]
 pub mod pick;
+#[doc(hidden)]
 pub mod replicas;
 mod request;
 #[doc(hidden)]
 pub mod search;
+#[doc(hidden)]
 pub mod shape;
+#[doc(hidden)]
 pub mod stage;
 #[doc(hidden)]
 pub mod steps;
 pub mod svg;
 mod wait;
+#[doc(hidden)]
 pub mod words;
 
-pub use inspect::{cost, exchange, history};
-pub use letters::Letters;
-pub use palette::node_class;
-pub use pick::Pick;
-pub use shape::{Item, Shape, Touch};
-pub use stage::belief as eyes;
-pub use stage::{
-    Knife, LAYERS, Lasso, Layer, NoCut, Stops, cut_off, is_crowd, is_same_ring, stage,
-};
-pub use words::{badges, machines, members};
+pub use stage::stage;
 
 /// The style sheet for [`svg::document`], in light and dark. Without one, every shape is black.
 // The page links these files, and should not be compiled again when one changes.
@@ -87,8 +92,3 @@ pub const STYLE: &str = concat!(
     include_str!("../styles/versions.css"),
     include_str!("../styles/stage.css"),
 );
-
-/// Why something happened: in words, and on the ring.
-pub mod why {
-    pub use crate::words::causes::{Told, numbered, told};
-}

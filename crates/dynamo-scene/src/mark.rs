@@ -2,9 +2,9 @@
 //! stored copy is; anything else is a small disc with a sign: a question, yes, no. The talk that
 //! goes on for ever is a dot.
 
-use dynamo_core::node::get::GetOutcome;
-use dynamo_core::node::put::PutOutcome;
-use dynamo_core::{Message, MessageKind, NodeId, Store, Subject, TaskKind};
+use dynamo_core::id::{Subject, TaskKind};
+use dynamo_core::message::{GetOutcome, MessageKind, PutOutcome};
+use dynamo_core::{Message, NodeId, Store};
 
 use crate::shape::{Point, Shape, number, place};
 

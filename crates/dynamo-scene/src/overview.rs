@@ -19,15 +19,18 @@ pub mod shares;
 
 use dynamo_core::message::Write;
 use dynamo_core::{ClientId, Key, NodeId};
-use dynamo_sim::{Trace, View};
+use dynamo_sim::View;
+use dynamo_sim::trace::Trace;
 
-pub use availability::{Availability, Prediction, Predictions};
+pub use availability::{Prediction, Predictions};
 pub use chronicle::Chronicle;
 pub(crate) use chronicle::{is_transfer, transfer_behind};
 pub use hop::Hop;
-pub use inventory::{Damage, Dot, Inventory, Load, Spoke, State};
+pub use inventory::{Damage, Inventory, Spoke};
+pub(crate) use inventory::{Dot, State};
 pub use outage::{Outage, Risk};
-pub use rebalance::{Forecast, Rebalance, share, share_range};
+pub(crate) use rebalance::Rebalance;
+pub use rebalance::{Forecast, share, share_range};
 pub use rumour::{Belief, Reason, Rumour, Telling};
 
 /// What the stage is about.

@@ -9,7 +9,6 @@ pub mod machines;
 pub mod members;
 mod messages;
 mod names;
-#[doc(hidden)]
 pub mod overview;
 mod settings;
 pub mod tally;
@@ -17,21 +16,18 @@ mod text;
 pub(crate) mod told;
 pub mod until;
 
-pub use checks::{CheckWords, check, status};
-pub use commands::{command_help, refused, workload};
+pub use checks::{check, status};
+pub use commands::{command_help, refused};
 pub use ends::{Tone, WAITING, ended_after, refusal, tone};
 pub use faults::recovery_found;
-pub use messages::{KindWords, kind, loss};
+pub use messages::kind;
+pub(crate) use messages::loss;
 pub use names::Names;
 pub use settings::sloppy_with_primaries;
 
-#[doc(hidden)]
 pub use ends::{setback, setback_predicate};
-#[doc(hidden)]
 pub use messages::label;
-pub use text::{instant, length};
-#[doc(hidden)]
-pub use text::{listed, shortened};
+pub use text::{instant, length, listed, shortened};
 
 pub(crate) use commands::command_words;
 pub(crate) use ends::is_unconfirmed;

@@ -1,7 +1,8 @@
 //! What can be picked in one face of a run and is marked in all.
 
 use dynamo_core::{ClientId, Key, NodeId, RequestId};
-use dynamo_sim::{EventId, PickName};
+use dynamo_sim::history::PickName;
+use dynamo_sim::trace::EventId;
 
 /// A thing that can be picked.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]

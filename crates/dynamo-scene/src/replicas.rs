@@ -4,7 +4,8 @@
 mod clocks;
 mod notation;
 
-use dynamo_core::{Key, NodeId, PreferenceList, RequestId, Value, Versions};
+use dynamo_core::ring::PreferenceList;
+use dynamo_core::{Key, NodeId, RequestId, Value, Versions};
 use dynamo_sim::view::{NodeView, RequestView};
 use dynamo_sim::{View, english};
 
@@ -12,11 +13,8 @@ use crate::condition::{Copies, has_departed, has_siblings, stores_superseded};
 pub(crate) use crate::condition::{hints, stored};
 use crate::letters::{Letters, hue, letter};
 pub use crate::request::latest_request;
-pub(crate) use clocks::Clocks;
-#[doc(hidden)]
-pub use clocks::Dotted;
-pub use clocks::{Clock, Entry, clock};
-#[doc(hidden)]
+use clocks::Clocks;
+pub use clocks::{Clock, Dotted, Entry, clock};
 pub use notation::Notation;
 
 pub(crate) const NOT_REPLICA: &str = "not a replica";
@@ -201,7 +199,6 @@ pub(crate) fn status(node: &NodeView, key: &Key, latest: &Versions) -> Status {
 }
 
 /// What all replicas of a key converge to if no data is lost.
-#[doc(hidden)]
 pub fn merged(view: &View, key: &Key) -> Versions {
     Copies::of(view, key).latest
 }

@@ -4,12 +4,15 @@
 mod paint;
 mod spacing;
 
+use dynamo_core::fact::ExchangeEnd;
 use dynamo_core::merkle::{Below, FAN_OUT, Path, Tree};
-use dynamo_core::node::sync::{Compare, ExchangeEnd, Found, Hashes, Places};
-use dynamo_core::{Fact, Hash, Key, Message, NodeId, Versions};
-use dynamo_sim::{EventId, Moment, Run, TraceEvent, View, english};
+use dynamo_core::message::{Compare, Found, Hashes, Places};
+use dynamo_core::wire::Hash;
+use dynamo_core::{Fact, Key, Message, NodeId, Versions};
+use dynamo_sim::trace::EventId;
+use dynamo_sim::{Moment, Run, TraceEvent, View, english};
 
-use crate::exchange::Exchange;
+use crate::inspect::exchange::Exchange;
 use crate::phrases::key_words;
 use crate::steps::writes::Write;
 

@@ -145,7 +145,7 @@ impl Item {
     }
 
     /// With something to pick.
-    pub fn picking(self, pick: Pick) -> Self {
+    pub(crate) fn picking(self, pick: Pick) -> Self {
         Item { touch: Some(Touch::Pick(pick)), ..self }
     }
 
@@ -158,7 +158,7 @@ impl Item {
     }
 
     /// A place where the keyboard stops.
-    pub fn stopping(self) -> Self {
+    pub(crate) fn stopping(self) -> Self {
         Item { is_stop: true, ..self }
     }
 

@@ -52,29 +52,20 @@ use parts::preference::Walk;
 use parts::room::{Room, Taken};
 use parts::scene::Scene;
 
-pub use gestures::knife::Knife;
-pub use gestures::lasso::{Lasso, NoCut, Stops, cut_off};
-pub use messages::crowd::is_crowd;
-#[doc(hidden)]
+pub use gestures::knife::{Knife, knife};
+pub use gestures::lasso::{Lasso, NoCut, Stops, cut_off, lasso, marks};
+pub use messages::crowd::{in_crowd, is_crowd};
 pub use messages::held::{GET_THROUGH, RELEASE, behind_held};
 pub use messages::transfers::transfer_caption;
 pub use parts::belief;
-#[doc(hidden)]
 pub use parts::quorum::{Counted, Quorums, counted};
-#[doc(hidden)]
 pub use parts::symbols::{SYMBOL, symbol};
-#[doc(hidden)]
 pub use parts::text::{fitted, text_width};
-#[doc(hidden)]
+pub use parts::trail::Trail;
+pub use power::{POWER, REACH_SUFFIX};
 pub use scale::{MORE_NODES, ONE_TOKEN, SCALE};
 pub use selection::{FLUSHES_BUFFER, SCANS_FOR_HINTS};
-#[doc(hidden)]
-pub use {
-    gestures::knife::knife, messages::crowd::in_crowd, parts::trail::Trail, power::POWER,
-    power::REACH_SUFFIX, stops::CONFLICT,
-};
-#[doc(hidden)]
-pub use {gestures::lasso::lasso, gestures::lasso::marks};
+pub use stops::CONFLICT;
 
 /// A view as shapes, from the back to the front. The versions of the key in focus give the hues;
 /// what is picked is marked.
@@ -115,7 +106,6 @@ pub fn is_same_ring(one: &View, other: &View) -> bool {
 }
 
 /// A view, how it is drawn, and what only its run can tell about it.
-#[doc(hidden)]
 #[derive(Clone, Copy)]
 pub struct Drawing<'a> {
     /// The view.
@@ -170,7 +160,6 @@ pub struct Drawing<'a> {
 }
 
 /// Where the tiles, ways and labels of One key were last drawn.
-#[doc(hidden)]
 #[derive(Default)]
 pub struct Geometry(Option<Placed>);
 

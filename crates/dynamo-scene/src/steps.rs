@@ -11,43 +11,39 @@ mod forwarding;
 mod handoff;
 mod membership;
 mod messages;
-#[doc(hidden)]
 pub mod naming;
 mod narrator;
 pub mod notes;
-#[doc(hidden)]
 pub mod obstacles;
 mod outage;
-#[doc(hidden)]
 pub mod outcome;
 mod passages;
 mod placement;
 mod quorum;
 mod repair;
 mod requests;
-pub(crate) mod sentences;
+mod sentences;
 mod subject;
 mod timeline;
-#[doc(hidden)]
 pub mod writes;
 
 use dynamo_check::audit::Audit;
 use dynamo_core::{Duration, Key, NodeId};
-use dynamo_sim::trace::Record;
-use dynamo_sim::{Command, EventId, Moment, Run, Trace, TraceEvent, View};
+use dynamo_sim::trace::{EventId, Record, Trace};
+use dynamo_sim::{Command, Moment, Run, TraceEvent, View};
 
 use crate::letters::Letters;
 use crate::phrases::Names;
-pub use crate::wait::Wait;
+use crate::wait::Wait;
 pub use endings::{End, Ending};
 pub use faults::blocked_links;
-#[doc(hidden)]
 pub use forwarding::is_takeover;
 pub use messages::purpose;
 use naming::{Naming, Style};
 pub(crate) use narrator::Narrator;
 pub use narrator::{counted_fallbacks, noted, versions};
-pub use passages::{Passage, Plot, Recovery};
+use passages::Passage;
+pub use passages::Plot;
 pub use repair::Repair;
 pub use sentences::state;
 pub use subject::{Kind, Subject, Tampering};
@@ -239,7 +235,7 @@ impl Steps {
         let instant = later.take_while(|it| it.moment.time == record.moment.time);
         let is_drawn = |it: &&Record| match &it.event {
             TraceEvent::MessageSent { name, message, .. } => {
-                (matches!(name.subject, dynamo_core::Subject::Request(_))
+                (matches!(name.subject, dynamo_core::id::Subject::Request(_))
                     || message.as_write().is_some())
                     && (it.cause == Some(id) || it.cause == record.cause)
             }
@@ -321,7 +317,6 @@ impl Steps {
 }
 
 /// The run's own caption of a record in a step. It searches no other steps.
-#[doc(hidden)]
 pub fn sentence(
     trace: &Trace,
     audit: &Audit,

@@ -5,4 +5,4 @@ pub mod label;
 mod source;
 
 pub use crate::phrases::*;
-pub use source::{Life, Source};
+pub use source::Source;

@@ -1,9 +1,10 @@
 //! Captions, explanations and the message diagram: display names, quorums and membership changes.
 
 use dynamo_scene::ladder::{Context, Events, Scope, Source};
-use dynamo_scene::words::Names;
+use dynamo_scene::letters::Letters;
+use dynamo_scene::shape::Shape;
 use dynamo_scene::words::label::record_label;
-use dynamo_scene::{Letters, Shape, why};
+use dynamo_scene::words::{Names, causes};
 use dynamo_sim::explain::{Question, explain};
 use dynamo_sim::{Moment, Run, Script, TraceEvent};
 
@@ -20,7 +21,7 @@ fn texts(script: Script) -> Vec<String> {
         texts.push(source.words(id, names));
         if matches!(record.event, TraceEvent::OperationEnded { .. }) {
             let chain = explain(trace, &Question::Event(id));
-            texts.extend(why::told(&source, &chain, names).into_iter().map(|it| it.text));
+            texts.extend(causes::told(&source, &chain, names).into_iter().map(|it| it.text));
         }
     }
     let (key, events) = (view.minted.keys().next(), trace.len().min(3_000));

@@ -1,10 +1,13 @@
 //! The message diagram draws what the trace says.
 
-use dynamo_core::{ClientId, EngineKind, Key, NodeId, RequestId};
+use dynamo_core::storage::EngineKind;
+use dynamo_core::{ClientId, Key, NodeId, RequestId};
 use dynamo_scene::ladder::{Context, Events, Page, Scope, Source};
+use dynamo_scene::letters::Letters;
+use dynamo_scene::pick::Pick;
 use dynamo_scene::words::Names;
-use dynamo_scene::{Letters, Pick};
-use dynamo_sim::{EventId, Moment, Run, TraceEvent};
+use dynamo_sim::trace::EventId;
+use dynamo_sim::{Moment, Run, TraceEvent};
 
 /// A put with a hint for n3, and its handoff.
 const HINT: &str = "at 0s crash n3\nat 100ms c1 put basket milk via n1\nat 1s restart n3\n";

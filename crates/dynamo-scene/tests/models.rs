@@ -2,8 +2,9 @@
 
 use dynamo_core::{Key, NodeId};
 use dynamo_scene::gossip::{self, Phase};
-use dynamo_scene::history::History;
-use dynamo_scene::{node_class, replicas};
+use dynamo_scene::inspect::history::History;
+use dynamo_scene::palette::node_class;
+use dynamo_scene::replicas;
 use dynamo_sim::{Moment, Run, Time, View};
 use expect_test::expect;
 

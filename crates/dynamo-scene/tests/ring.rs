@@ -4,11 +4,11 @@ use std::f64::consts::TAU;
 
 use dynamo_core::{Fact, Key, NodeId};
 use dynamo_scene::layout::{BAND, CENTRE};
-use dynamo_scene::shape::Point;
-use dynamo_scene::stage::{Drawing, Trail};
-use dynamo_scene::{Item, LAYERS, Layer, Shape, gossip, is_same_ring, node_class, stage};
-use dynamo_sim::trace::TraceEvent;
-use dynamo_sim::{Moment, Run, Time, View};
+use dynamo_scene::palette::node_class;
+use dynamo_scene::shape::{Item, Point, Shape};
+use dynamo_scene::stage::{Drawing, LAYERS, Layer, Trail, is_same_ring};
+use dynamo_scene::{gossip, stage};
+use dynamo_sim::{Moment, Run, Time, TraceEvent, View};
 use proptest::prelude::*;
 
 const KINDS: [&str; 5] = [
@@ -133,7 +133,7 @@ proptest! {
             let target = tokens.iter().find(|(at, _)| turn(start, *at) > sweep - 1e-3).unwrap();
             prop_assert_eq!(target.1, *node);
         }
-        let selected = stage(&view, Some(&key), Some(&dynamo_scene::Pick::Key(key.clone())));
+        let selected = stage(&view, Some(&key), Some(&dynamo_scene::pick::Pick::Key(key.clone())));
         let is_fallback = |items: &[Item], node: NodeId| {
             let role = find(items, &format!("node.{node}.role")).and_then(|it| it.shape.text());
             role.is_some_and(|role| role.starts_with("fallback") || role.starts_with("for "))
@@ -181,7 +181,8 @@ fn the_quorum_bar_follows_the_coordinator_until_the_next_fault() {
         }
         // The verdict shares its moment with the response that completes the quorum.
         let last = run.trace().count_until(record.moment) as u32 - 1;
-        let moment = (0..=last).rev().map_while(|id| run.trace().get(dynamo_sim::EventId(id)));
+        let moment =
+            (0..=last).rev().map_while(|id| run.trace().get(dynamo_sim::trace::EventId(id)));
         is_met |= moment
             .take_while(|it| it.moment == record.moment)
             .any(|it| matches!(it.event, TraceEvent::Noted { fact: Fact::QuorumMet { .. }, .. }));

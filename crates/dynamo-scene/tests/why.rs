@@ -1,13 +1,14 @@
 //! Explanations of famous runs, as a person reads them.
 
-use dynamo_core::{EngineKind, Key, NodeId};
+use dynamo_core::storage::EngineKind;
+use dynamo_core::{Key, NodeId};
 use dynamo_scene::ladder::Source;
-use dynamo_scene::words::Names;
-use dynamo_scene::{Letters, why};
+use dynamo_scene::letters::Letters;
+use dynamo_scene::words::{Names, causes};
 use dynamo_sim::explain::{Question, explain};
-use dynamo_sim::trace::Ended;
+use dynamo_sim::trace::{Ended, EventId};
 use dynamo_sim::transcript::millis;
-use dynamo_sim::{EventId, Moment, Run, Script, Time, TraceEvent};
+use dynamo_sim::{Moment, Run, Script, Time, TraceEvent};
 use expect_test::{Expect, expect};
 
 macro_rules! run {
@@ -44,7 +45,7 @@ fn says(run: &Run, key: &str, question: &Question, expected: Expect) {
     let (trace, engine) = (run.trace(), EngineKind::Memory);
     let source = Source { trace, lives: &[], engine, letters: &letters, pick: None, because: &[] };
     let chain = explain(trace, question);
-    let text: String = why::told(&source, &chain, Names::default())
+    let text: String = causes::told(&source, &chain, Names::default())
         .iter()
         .map(|told| {
             let time = trace.get(told.id).expect("it exists").moment.time;

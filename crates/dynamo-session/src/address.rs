@@ -5,7 +5,7 @@ pub mod options;
 pub mod practice_link;
 pub mod repair;
 
-use dynamo_sim::link::MAX_CHARACTERS;
+use dynamo_sim::history::link::MAX_CHARACTERS;
 use dynamo_sim::script::nearest;
 use options::Screen;
 

@@ -1,6 +1,6 @@
 //! The commands behind the forms and buttons of the page, and when they are offered.
 
-pub mod batch;
+pub(crate) mod batch;
 pub mod conflict;
 pub mod forms;
 pub mod merkle;
@@ -11,5 +11,5 @@ pub mod plan;
 pub mod premise;
 pub mod presets;
 pub mod proposal;
-pub mod routing;
+pub(crate) mod routing;
 pub mod settings;

@@ -1,17 +1,17 @@
 //! Lessons: how an author outlines one, and what a student has done in it.
 
 pub mod drill;
-pub mod exercise;
-pub mod gradebook;
+pub(crate) mod exercise;
+pub(crate) mod gradebook;
 pub mod hand_in;
 pub mod handout;
 pub mod lecture;
 pub mod loose_notes;
-pub mod moves;
+pub(crate) mod moves;
 pub mod outdated;
 pub mod outline;
-pub mod pages;
-pub mod paging;
+mod pages;
+pub(crate) mod paging;
 pub mod predicted;
 pub mod progress;
 mod prose;

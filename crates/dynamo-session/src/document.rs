@@ -6,16 +6,16 @@ mod branching;
 mod comparison;
 mod difference;
 mod edit;
-pub mod file;
+pub(crate) mod file;
 pub(super) mod history;
 pub(crate) mod labels;
 mod order;
 pub mod player;
-pub mod reading;
-pub mod rearrange;
+pub(crate) mod reading;
+pub(crate) mod rearrange;
 pub(super) mod reminders;
 pub mod replay;
-pub mod revision;
+pub(crate) mod revision;
 pub mod route;
 mod shelved;
 mod solutions;
@@ -26,17 +26,18 @@ use std::ops::Deref;
 use std::rc::Rc;
 
 use dynamo_lab::health::variant::Variant;
-use dynamo_sim::{Place, Script, Time, Tree};
+use dynamo_sim::history::{Place, Tree};
+use dynamo_sim::{Script, Time};
 
 use crate::course::exercise::Exercise;
 use crate::course::study::Study;
 use crate::document::activity::Activity;
 use crate::selection::why::Side;
 use crate::trace::shared::SharedRun;
-pub use comparison::Comparison;
-pub use edit::Edit;
+pub(crate) use comparison::Comparison;
+pub(crate) use edit::Edit;
 use labels::Labelling;
-pub use shelved::Shelved;
+use shelved::Shelved;
 use step_ids::StepIds;
 use unapplied::Unapplied;
 
@@ -258,7 +259,7 @@ impl Document {
     }
 
     /// Whether the end is part of a prepared script, so that playback pauses there under traffic.
-    pub fn has_planned_end(&self) -> bool {
+    pub(crate) fn has_planned_end(&self) -> bool {
         let script = self.tree.trunk();
         let is_prepared = script.until.is_some() && script.title().is_some() && !self.is_authored();
         self.place == Place::Trunk && is_prepared

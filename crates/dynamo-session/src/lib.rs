@@ -2,6 +2,7 @@
 //! change is an action for its reducer. ARCHITECTURE.md describes the folders.
 //!
 //! This crate is internal to the page, and its API may change in any release.
+#![deny(unreachable_pub)]
 
 pub mod address;
 pub mod commands;
@@ -23,5 +24,6 @@ pub mod words;
 extern crate self as dynamo_session;
 
 #[cfg(test)]
+#[allow(unreachable_pub, reason = "the tests of two crates share a driver")]
 #[path = "../tests/main.rs"]
 mod integration;

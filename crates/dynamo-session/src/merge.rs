@@ -4,10 +4,10 @@
 mod ancestry;
 mod comparison;
 mod draft;
-mod dropped;
+pub mod dropped;
 mod effects;
 mod fingerprint;
-mod folds;
+pub mod folds;
 mod line;
 mod lines;
 mod lists;
@@ -26,7 +26,7 @@ mod table;
 
 use std::rc::Rc;
 
-pub use ancestry::{Ancestry, Version};
+use ancestry::Ancestry;
 pub use comparison::Comparison;
 pub use draft::{Choice, Draft, Rule, Start};
 pub use dropped::dropped;
@@ -34,12 +34,11 @@ use dynamo_core::{ClientId, Key, RequestId, Sibling, Value};
 use dynamo_sim::script::{ContextChoice, OperationCommand, OperationKind};
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{Command, View};
-pub use effects::{Change, Edit, Loss, Verdict};
 pub use folds::folds;
 pub use line::{Line, Phrase, Remedy, Warning, Wording};
 pub use lists::{Content, List};
 use migration::migrated;
-pub use row::{Cell, Kind, Row};
+pub use row::Row;
 
 /// A merge that the user has begun.
 #[derive(Clone, Debug, PartialEq)]
@@ -84,7 +83,7 @@ impl Merging {
     }
 
     /// The choices that the paper's cart would make, unless the user has begun to choose.
-    pub fn union(&self) -> Option<Draft> {
+    pub(crate) fn union(&self) -> Option<Draft> {
         if self.draft.start.is_some() || !self.draft.rows.is_empty() {
             return None;
         }
@@ -116,7 +115,7 @@ pub fn unmerged<'a>(
 }
 
 /// A put with the context of the client's read, which covers all siblings. `None` deletes.
-pub fn put(client: ClientId, key: &Key, value: Option<Value>) -> Command {
+pub(crate) fn put(client: ClientId, key: &Key, value: Option<Value>) -> Command {
     Command::Operation(OperationCommand {
         request: RequestId { client, operation: 0 },
         kind: OperationKind::Put { value, context: ContextChoice::Held },

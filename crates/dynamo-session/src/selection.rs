@@ -12,8 +12,8 @@ use std::rc::Rc;
 
 use dynamo_core::{Key, NodeId};
 use dynamo_lessons::Tab;
-use dynamo_scene::Pick;
 pub use dynamo_scene::overview::Mode;
+use dynamo_scene::pick::Pick;
 use dynamo_scene::steps::Step;
 use dynamo_sim::Moment;
 

@@ -39,7 +39,8 @@ mod withholding;
 
 use std::rc::Rc;
 
-use dynamo_sim::{EventId, Moment, View};
+use dynamo_sim::trace::EventId;
+use dynamo_sim::{Moment, View};
 
 use crate::commands::forms::PutOptions;
 use crate::course::gradebook::Gradebook;
@@ -55,16 +56,18 @@ pub use action::Action;
 use action::Interrupts;
 pub use branches::Branching;
 pub use input::Input;
-pub use layers::{Layer, Layers};
+pub(crate) use layers::{Layer, Layers};
 pub use merge::Merge;
 pub use offers::Offers;
 pub use open::Navigate;
 pub use playback::{Clock, Playback};
-pub use presentation::{Interruption, Origin, Presentation, Presenting};
-pub use replay::{Replaying, VALUES_STAY};
+use presentation::Presentation;
+pub use presentation::{Interruption, Origin, Presenting};
+pub use replay::Replaying;
+pub(crate) use replay::VALUES_STAY;
 pub use select::Select;
 pub use tour::Touring;
-pub use turns::Rest;
+pub(crate) use turns::Rest;
 pub use why::Explain;
 
 /// The state of the page. Successive states share the parts that an action leaves unchanged.

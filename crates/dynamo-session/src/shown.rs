@@ -20,13 +20,14 @@ use std::rc::Rc;
 
 use dynamo_core::{Key, NodeId, RequestId, Zone};
 use dynamo_lessons::Tab;
-use dynamo_scene::Pick;
+use dynamo_scene::pick::Pick;
 use dynamo_scene::replicas::latest_request;
 use dynamo_scene::stage::{Counted, Quorums};
 use dynamo_scene::words::Names;
-use dynamo_sim::trace::Ended;
+use dynamo_sim::history::{Place, Tree};
+use dynamo_sim::trace::{Ended, EventId};
 use dynamo_sim::view::RequestView;
-use dynamo_sim::{Command, EventId, Moment, Place, TraceEvent, Tree, View};
+use dynamo_sim::{Command, Moment, TraceEvent, View};
 use itertools::Itertools;
 
 use crate::merge::Merging;
@@ -107,7 +108,7 @@ impl PartialEq for Shown {
 }
 
 /// Whether both are the same explanation.
-pub fn same_why(one: Option<&Rc<Why>>, other: Option<&Rc<Why>>) -> bool {
+fn same_why(one: Option<&Rc<Why>>, other: Option<&Rc<Why>>) -> bool {
     match (one, other) {
         (Some(one), Some(other)) => Rc::ptr_eq(one, other),
         (one, other) => one.is_none() && other.is_none(),

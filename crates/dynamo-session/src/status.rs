@@ -7,7 +7,7 @@
 mod faults;
 mod leftovers;
 mod membership;
-pub mod recovery;
+pub(crate) mod recovery;
 mod stale;
 mod survey;
 
@@ -169,7 +169,7 @@ impl Status {
     }
 
     /// Whether nothing is broken and no replica is left behind.
-    pub fn is_healthy(&self) -> bool {
+    pub(crate) fn is_healthy(&self) -> bool {
         self.problems.iter().all(|problem| problem.concern == Concern::Leftover)
     }
 

@@ -6,8 +6,9 @@ pub mod until;
 
 use std::fmt::Display;
 
-use dynamo_sim::recorded::Difference;
-use dynamo_sim::{BranchError, Place, Tree, english};
+use dynamo_sim::english;
+use dynamo_sim::history::recorded::Difference;
+use dynamo_sim::history::{BranchError, Place, Tree};
 
 /// The warnings about a lesson file, as sentences.
 pub fn unused_lines(markdown: &str) -> Vec<String> {
@@ -22,7 +23,7 @@ pub fn unused_lines(markdown: &str) -> Vec<String> {
 }
 
 /// Names the parts of a link that were left out.
-pub fn ignored_parts(names: &[String]) -> String {
+pub(crate) fn ignored_parts(names: &[String]) -> String {
     let quoted: Vec<String> = names.iter().map(|name| format!("“{}”", text(name))).collect();
     let parts = english::form(names.len(), "part", "parts");
     let were = english::form(names.len(), "was", "were");
@@ -30,17 +31,17 @@ pub fn ignored_parts(names: &[String]) -> String {
 }
 
 /// Says why a change of the branches is refused.
-pub fn unfit(unfit: BranchError) -> String {
+pub(crate) fn unfit(unfit: BranchError) -> String {
     format!("Not applied: expected {unfit}.")
 }
 
 /// Says that a branch was dropped.
-pub fn dropped(name: &str) -> String {
+pub(crate) fn dropped(name: &str) -> String {
     format!("Deleted “{name}”. Undo (Ctrl Z) restores it.")
 }
 
 /// Says that a run differs from its recording.
-pub fn differs(difference: &Difference) -> String {
+pub(crate) fn differs(difference: &Difference) -> String {
     let Difference { version, same_until } = difference;
     match same_until.map(|time| time.as_micros() / 10_000) {
         None => {

@@ -9,6 +9,7 @@ use dynamo_scene::replicas::{Status, latest_request, rows};
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::session::{Action, Clock, Playback, Select, Session};
 use dynamo_session::trace::cluster;
+use dynamo_sim::reach;
 use dynamo_sim::trace::Ended;
 
 use crate::integration::driver::{FRAME, aimed, animated, cluster, command, play, shown, view};
@@ -106,7 +107,7 @@ fn a_setting_can_be_changed_back_and_forth_while_paused() {
 fn a_blocked_change_names_the_node_and_completes_after_its_restart() {
     let blocked =
         animated(&animated(&Session::default(), command("crash n4")), command("replicas 5"));
-    assert_eq!(cluster::unreachable(&view(&blocked)), [NodeId(4)]);
+    assert_eq!(reach::unreachable(&view(&blocked)), [NodeId(4)]);
     assert!(error(&blocked.reduce(command("set w=4"))).contains("at most 3"));
     let complete = animated(&blocked, command("restart n4"));
     assert!(!cluster::is_changing(&view(&complete)));

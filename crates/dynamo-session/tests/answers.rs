@@ -7,7 +7,8 @@ use dynamo_session::selection::Mode;
 use dynamo_session::session::{Action, Playback, Select, Session};
 use dynamo_session::shown::sight::{Frame, Sight};
 use dynamo_sim::explain::Question;
-use dynamo_sim::{EventId, Moment, Run, Time};
+use dynamo_sim::trace::EventId;
+use dynamo_sim::{Moment, Run, Time};
 
 use super::driver::{
     after, after_all, caption, clicked, cluster, labels, opened, runs, script, submitted, view, why,

@@ -7,9 +7,10 @@ use dynamo_session::commands::offers::{
 };
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::trace::shared::SharedRun;
+use dynamo_sim::chance::Seed;
 use dynamo_sim::script::COMMANDS;
-use dynamo_sim::trace::{Refused, TraceEvent};
-use dynamo_sim::{Command, Moment, Run, Seed, Time, View};
+use dynamo_sim::trace::Refused;
+use dynamo_sim::{Command, Moment, Run, Time, TraceEvent, View};
 
 use crate::integration::driver::opened;
 use crate::integration::status::walks::assert_recovers;

@@ -2,7 +2,7 @@
 
 use dynamo_core::NodeId;
 use dynamo_lab::health::variant::Variant;
-use dynamo_scene::Pick;
+use dynamo_scene::pick::Pick;
 use dynamo_session::course::study::Reader;
 use dynamo_session::selection::{Mode, why};
 use dynamo_session::session::{Action, Branching, Clock, Explain, Playback, Select, Session};
@@ -11,7 +11,8 @@ use dynamo_session::shown::pair::{Cache, beside};
 use dynamo_session::shown::sight::Sight;
 use dynamo_session::trace::order::Way;
 use dynamo_session::{address, files};
-use dynamo_sim::{EventId, Moment, Time, TraceEvent};
+use dynamo_sim::trace::EventId;
+use dynamo_sim::{Moment, Time, TraceEvent};
 
 use crate::integration::driver::{self, Case, Dice};
 

@@ -7,7 +7,7 @@ use dynamo_session::host::figure::{self, ScriptError};
 use dynamo_session::host::queue::{Next, Queue};
 use dynamo_session::host::{Reported, act};
 use dynamo_session::session::{Playback, Session};
-use dynamo_sim::link::pack;
+use dynamo_sim::history::link::pack;
 use dynamo_sim::{Command, Moment};
 
 use crate::integration::driver::{asked, caption, script, view, waited};

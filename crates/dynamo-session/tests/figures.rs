@@ -4,15 +4,17 @@
 mod stage;
 
 use dynamo_core::{Duration, Fact, Key};
-use dynamo_scene::exchange::Exchange;
+use dynamo_scene::inspect::exchange::Exchange;
 use dynamo_scene::ladder::{Context, Events, Page, Scope, Source};
+use dynamo_scene::pick::Pick;
 use dynamo_scene::search::Search;
+use dynamo_scene::shape::Shape;
 use dynamo_scene::svg::Picture;
 use dynamo_scene::words::Names;
-use dynamo_scene::{Pick, Shape};
 use dynamo_session::session::{Action, Input, Navigate, Session};
 use dynamo_session::trace::shared::SharedRun;
-use dynamo_sim::{EventId, Moment, Script, Time, TraceEvent};
+use dynamo_sim::trace::EventId;
+use dynamo_sim::{Moment, Script, Time, TraceEvent};
 
 const HANDOFF: &str = "dynamo 1\nsetup nodes=5 seed=7 positions=even latency=constant-4ms anti-entropy=off\n\
     at 100ms c1 put basket milk via n1\nat 200ms c2 put other x via n1\nat 500ms crash n3\n\

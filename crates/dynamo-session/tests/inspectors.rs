@@ -6,7 +6,8 @@ use dynamo_session::session::Session;
 use dynamo_session::shown::log::Entry;
 use dynamo_session::shown::phrase::{Part, Phrase};
 use dynamo_session::shown::{Shown, node};
-use dynamo_sim::{EventId, TraceEvent};
+use dynamo_sim::TraceEvent;
+use dynamo_sim::trace::EventId;
 
 use super::driver::{after_all, clicked, cluster, key, opened, runs, shown};
 

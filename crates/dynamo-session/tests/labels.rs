@@ -42,7 +42,7 @@ fn figure_3_never_has_a_letter_or_a_label_twice() {
         let mut texts: Vec<String> = items.iter().filter_map(|item| item.title.clone()).collect();
         texts.extend(sight.caption(None));
         for item in &items {
-            if let dynamo_scene::Shape::Text { text, .. } = &item.shape {
+            if let dynamo_scene::shape::Shape::Text { text, .. } = &item.shape {
                 assert!(!item.class.starts_with("value") || text.is_empty(), "{}: {text}", item.id);
                 texts.push(text.clone());
             }
@@ -95,7 +95,7 @@ fn a_text_that_may_refer_to_letters_keeps_them() {
     assert_eq!(names(&opened(&retitled)), "D1 D2 D3 D4 D5");
 
     let text = format!("# Labels\n\n```dynamo\n{TWO}```\n\n## One\n\nWatch.\n");
-    let packed = dynamo_sim::link::pack(&text);
+    let packed = dynamo_sim::history::link::pack(&text);
     let lesson = Session::default().reduce(asked(&format!("#md=1.{packed}")).unwrap());
     assert!(lesson.document.is_lesson(), "{:?}", lesson.notice);
     assert_eq!(names(&lesson), "A B");

@@ -2,17 +2,19 @@
 //! say about that.
 #![cfg(not(target_arch = "wasm32"))]
 
-use dynamo_check::CheckCursor;
 use dynamo_check::audit::Audit;
-use dynamo_core::{Duration, Fact, Key, Message, NodeId, Operation, Outcome, RequestId};
-use dynamo_core::{Store, Subject, TaskKind, Timer};
+use dynamo_check::cursor::CheckCursor;
+use dynamo_core::id::{Subject, TaskKind};
+use dynamo_core::{
+    Duration, Fact, Key, Message, NodeId, Operation, Outcome, RequestId, Store, Timer,
+};
 use dynamo_lessons::Act;
 use dynamo_session::course::study::Study;
 use dynamo_session::session::{Navigate, Session};
 use dynamo_session::shown::health::counts;
 use dynamo_session::tour::famous::{Famous, MERKLE_REPAIR, RUNS, SLOPPY_AGAINST_STRICT};
-use dynamo_sim::trace::Access;
-use dynamo_sim::{EventId, Moment, Record, Run, Setup, TraceEvent};
+use dynamo_sim::trace::{Access, EventId, Record};
+use dynamo_sim::{Moment, Run, Setup, TraceEvent};
 use itertools::Itertools;
 
 /// What made a disk store something new.

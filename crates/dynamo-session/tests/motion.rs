@@ -7,7 +7,7 @@ mod modes;
 mod times;
 
 use dynamo_scene::layout::Size;
-use dynamo_scene::{Item, Shape};
+use dynamo_scene::shape::{Item, Shape};
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::document::player::Speed;
 use dynamo_session::session::{Action, Clock, Input, Playback, Session, Touring};

@@ -11,7 +11,8 @@ use dynamo_session::tour::famous::RUNS;
 use dynamo_session::trace::order::Way;
 use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::script::SETTINGS;
-use dynamo_sim::{EventId, Time, View};
+use dynamo_sim::trace::EventId;
+use dynamo_sim::{Time, View};
 
 use crate::integration::driver::{cluster, view};
 

@@ -6,8 +6,9 @@ use dynamo_session::document::Comparison;
 use dynamo_session::session::{Action, Branching, Clock, Input, Navigate, Playback, Session};
 use dynamo_session::tour::famous;
 use dynamo_session::trace::order::Way;
-use dynamo_sim::until::Condition;
-use dynamo_sim::{Command, Moment, Place, Saved, Time, TraceEvent};
+use dynamo_sim::history::{Place, Saved};
+use dynamo_sim::trace::Condition;
+use dynamo_sim::{Command, Moment, Time, TraceEvent};
 
 use crate::integration::driver::script;
 

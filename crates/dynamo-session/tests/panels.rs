@@ -2,12 +2,12 @@
 
 use dynamo_core::NodeId;
 use dynamo_lessons::Tab;
-use dynamo_scene::Pick;
+use dynamo_scene::pick::Pick;
 use dynamo_session::selection::panel::Panel;
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Explain, Playback, Select, Session};
-use dynamo_sim::EventId;
 use dynamo_sim::explain::Question;
+use dynamo_sim::trace::EventId;
 
 use super::driver::command;
 

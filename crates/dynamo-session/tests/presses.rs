@@ -7,9 +7,9 @@ use dynamo_session::commands::presets::Preset;
 use dynamo_session::commands::proposal;
 use dynamo_session::course::study::Study;
 use dynamo_session::session::{Action, Input, Navigate, Session};
-use dynamo_sim::chance::Chance;
+use dynamo_sim::chance::{Chance, Seed};
 use dynamo_sim::script::Setting;
-use dynamo_sim::{Command, Moment, Seed};
+use dynamo_sim::{Command, Moment};
 
 const SEQUENCES: u64 = 6;
 const LENGTH: usize = 8;

@@ -2,8 +2,8 @@
 #![cfg(not(target_arch = "wasm32"))]
 
 use dynamo_core::{Key, NodeId};
-use dynamo_scene::Pick;
 use dynamo_scene::layout::Size;
+use dynamo_scene::pick::Pick;
 use dynamo_scene::replicas::{Status, statuses};
 use dynamo_scene::stage::{GET_THROUGH, RELEASE};
 use dynamo_session::commands::presets::Preset;
@@ -14,7 +14,8 @@ use dynamo_session::status::Concern;
 use dynamo_session::trace::hold;
 use dynamo_session::trace::order::Way;
 use dynamo_sim::script::Trigger;
-use dynamo_sim::{EventId, Moment, Time};
+use dynamo_sim::trace::EventId;
+use dynamo_sim::{Moment, Time};
 
 use crate::integration::driver::{aimed, caption, clicked, labels, view};
 

@@ -11,9 +11,10 @@ use dynamo_session::course::study::Study;
 use dynamo_session::merge::{Draft, Merging};
 use dynamo_session::session::{Action, Navigate, Playback, Session, Touring};
 use dynamo_session::tour::famous;
-use dynamo_sim::link::Link;
-use dynamo_sim::recorded::Recorded;
-use dynamo_sim::{Moment, Saved, Time};
+use dynamo_sim::history::Saved;
+use dynamo_sim::history::link::Link;
+use dynamo_sim::history::recorded::Recorded;
+use dynamo_sim::{Moment, Time};
 use itertools::Itertools;
 
 use crate::integration::driver::{asked, view};

@@ -5,15 +5,16 @@
 mod traffic;
 
 use dynamo_core::{Duration, NodeId};
-use dynamo_scene::Pick;
+use dynamo_scene::pick::Pick;
 use dynamo_session::course::study::Study;
 use dynamo_session::session::{
     Action, Branching, Clock, Input, Navigate, Playback, Select, Session,
 };
 use dynamo_session::tour::famous;
 use dynamo_session::trace::order::Way;
-use dynamo_sim::link::Link;
-use dynamo_sim::{Command, Moment, Place, Saved, Time};
+use dynamo_sim::history::link::Link;
+use dynamo_sim::history::{Place, Saved};
+use dynamo_sim::{Command, Moment, Time};
 
 use crate::integration::driver::{FRAME, play};
 

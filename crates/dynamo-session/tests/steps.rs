@@ -14,8 +14,7 @@ use dynamo_lessons::Act;
 use dynamo_session::commands::premise::choices::Choice;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::course::study::{Reader, Study};
-use dynamo_session::selection::Mode;
-use dynamo_session::selection::why;
+use dynamo_session::selection::{Mode, why};
 use dynamo_session::session::{
     Action, Clock, Explain, Navigate, Playback, Replaying, Select, Session,
 };
@@ -23,9 +22,11 @@ use dynamo_session::shown::sight::Sight;
 use dynamo_session::tour::famous::{self, RUNS};
 use dynamo_session::trace::order::Way;
 use dynamo_session::trace::walkthrough::{Picture, Step};
+use dynamo_sim::chance::Seed;
 use dynamo_sim::explain::Question;
-use dynamo_sim::link::Link;
-use dynamo_sim::{Run, Saved, Seed, TraceEvent};
+use dynamo_sim::history::Saved;
+use dynamo_sim::history::link::Link;
+use dynamo_sim::{Run, TraceEvent};
 use itertools::Itertools;
 
 use crate::integration::driver::{after, caption, labels, opened};

@@ -9,10 +9,11 @@ use dynamo_session::commands::proposal;
 use dynamo_session::session::{Action, Clock, Navigate, Playback, Session, Touring};
 use dynamo_session::tour::chapter::Chapter;
 use dynamo_session::tour::suggestion::{Mechanism, Step};
-use dynamo_session::trace::cluster::are_connected;
+use dynamo_sim::chance::Seed;
+use dynamo_sim::reach::are_connected;
 use dynamo_sim::trace::Ended;
 use dynamo_sim::view::RequestView;
-use dynamo_sim::{Moment, Seed, Setup, Time, TraceEvent, View};
+use dynamo_sim::{Moment, Setup, Time, TraceEvent, View};
 
 use crate::integration::driver::{after, aimed, command, script, view};
 use itertools::Itertools;

@@ -8,7 +8,7 @@ use dynamo_session::session::{Action, Navigate, Playback, Session, Touring};
 use dynamo_session::tour::chapter::Chapter;
 use dynamo_session::tour::famous::{RUNS, SLOPPY_AGAINST_STRICT};
 use dynamo_session::trace::order::Way;
-use dynamo_sim::Saved;
+use dynamo_sim::history::Saved;
 
 use crate::integration::driver::{after, asked, script};
 

@@ -8,7 +8,7 @@ pub mod stories;
 use std::rc::Rc;
 
 use dynamo_check::diagnosis::diagnose;
-use dynamo_scene::Pick;
+use dynamo_scene::pick::Pick;
 use dynamo_session::selection::panel::Panel;
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::selection::why::{self, Answer, Story};

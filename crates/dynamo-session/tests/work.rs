@@ -35,7 +35,9 @@ use dynamo_session::storage::workspace::{Arrival, UNSTORED};
 use dynamo_session::tour::chapter::Chapter;
 use dynamo_session::tour::famous::SLOPPY_AGAINST_STRICT;
 use dynamo_session::trace::order::Way;
-use dynamo_sim::{Place, Saved, Seed, Setup};
+use dynamo_sim::Setup;
+use dynamo_sim::chance::Seed;
+use dynamo_sim::history::{Place, Saved};
 
 const PUT: &str = "c1 put basket milk";
 const EXAMPLE: &str = "#open=the-write-that-survives";

@@ -24,7 +24,11 @@ mod route;
 mod tally;
 mod words;
 
-use dynamo_core::{Endpoint, MessageName, NodeId, Operation, Refusal, Replica, RequestId, Subject};
+use dynamo_core::effect::Refusal;
+use dynamo_core::id::Subject;
+use dynamo_core::message::MessageName;
+use dynamo_core::ring::Replica;
+use dynamo_core::{Endpoint, NodeId, Operation, RequestId};
 
 use crate::links::Links;
 use crate::time::Time;

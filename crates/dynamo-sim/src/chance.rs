@@ -42,7 +42,7 @@ impl Chance {
     }
 
     /// A fraction between 0 and 1, never either.
-    pub fn fraction(self) -> f64 {
+    pub(crate) fn fraction(self) -> f64 {
         ((self.0 >> 12) as f64 + 0.5) / (1u64 << 52) as f64
     }
 }

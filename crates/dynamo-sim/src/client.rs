@@ -1,7 +1,8 @@
 //! Put, get and delete as Rust calls, so that keys and values need no quoting.
 
+use dynamo_core::effect::Refusal;
 use dynamo_core::id::TooLong;
-use dynamo_core::{ClientId, Key, Refusal, RequestId, Sibling, Value};
+use dynamo_core::{ClientId, Key, RequestId, Sibling, Value};
 
 use crate::history::Run;
 use crate::script::{Command, ContextChoice, MAX_CLIENTS, OperationCommand, OperationKind};

@@ -1,6 +1,5 @@
 //! A run as people work with it: played on, seeked, branched, saved as a file, shared as a link.
 
-#[doc(hidden)]
 pub mod admission;
 mod bookmark;
 mod branches;
@@ -11,6 +10,6 @@ pub mod run;
 mod saved;
 
 pub use bookmark::{Bookmark, PickName};
-pub use branches::{Branch, BranchError, Place, Tree};
+pub use branches::{BranchError, Place, Tree};
 pub use run::{Cursor, Run};
 pub use saved::Saved;

@@ -1,6 +1,8 @@
 //! A held message: one that is delayed beyond the end of every run, until `deliver` releases it.
 
-use dynamo_core::{Duration, MessageName, Subject};
+use dynamo_core::Duration;
+use dynamo_core::id::Subject;
+use dynamo_core::message::MessageName;
 
 use crate::script::{MAX_TIME, MessageFault, MessageRef};
 use crate::time::Time;

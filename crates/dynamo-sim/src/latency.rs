@@ -112,7 +112,7 @@ impl Model {
 
 impl Latency {
     /// The delay, if it is always the same.
-    pub fn constant(self) -> Option<Duration> {
+    pub(crate) fn constant(self) -> Option<Duration> {
         match self {
             Latency { body: Model::Constant(always), tail: None } => Some(always),
             _ => None,
@@ -164,7 +164,7 @@ const SHAPE_PLACES: usize = 3;
 const SHARE_PLACES: usize = 6;
 
 /// The forms that [`Latency`] is read from.
-pub const FORMS: &str = "constant-5ms, uniform-1ms-9ms (minimum, maximum), lognormal-4ms-15ms \
+pub(crate) const FORMS: &str = "constant-5ms, uniform-1ms-9ms (minimum, maximum), lognormal-4ms-15ms \
     (median, 99th percentile), exponential-6ms (mean) or pareto-1ms-2.5 (minimum, shape from 0.5 \
     to 100), with durations from 1us to 60s; optionally a tail and its probability, as in \
     pareto-235us-10+0.0878-exponential-602us";

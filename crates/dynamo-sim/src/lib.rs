@@ -1,20 +1,8 @@
 //! A deterministic discrete-event simulator for Dynamo nodes. It executes their effects on a
 //! simulated network, disks and clock, and records every event.
 //!
-//! Executing a [`Script`] in a [`World`] produces a [`Trace`]. Everything that is displayed or
+//! Executing a [`Script`] in a [`Run`] produces a [`trace::Trace`]. Everything that is displayed or
 //! checked is derived from that trace.
-//!
-//! | Module | Contents |
-//! |---|---|
-//! | [`script`] | Parsing and printing scripts, with all commands and settings |
-//! | [`world`] | Execution: event queue, network, disks, clients and faults |
-//! | [`trace`] | Recorded events and their exports: transcript, ShiViz and counters |
-//! | [`view`] | Cluster state at a given simulation time |
-//! | [`history`] | Seeking, branching, saving and sharing runs |
-//! | [`explain`] | Causal explanations of events |
-//! | [`swarm`] | Random scripts generated from a seed |
-//!
-//! The remaining modules hold small types that these share.
 //!
 //! Run a script and print its transcript:
 //!
@@ -55,45 +43,65 @@
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 //!
-//! Items marked `#[doc(hidden)]` are not public API, and can change in any release.
+//! `docs/rust.md` in the repository lists the public API. Everything else can change in any release.
+#![deny(unreachable_pub)]
 
+// | Module | Contents |
+// |---|---|
+// | `script` | Parsing and printing scripts, with all commands and settings |
+// | `world` | Execution: event queue, network, disks, clients and faults |
+// | `trace` | Recorded events, and their counters |
+// | `transcript`, `shiviz` | A trace as text |
+// | `view` | Cluster state at a given simulation time |
+// | `history` | Seeking, branching, saving and sharing runs |
+// | `explain` | Causal explanations of events |
+// | `swarm` | Random scripts generated from a seed |
+//
+// The remaining modules hold small types that these share.
+
+#[doc(hidden)]
 pub mod chance;
 #[doc(hidden)]
 pub mod english;
+#[doc(hidden)]
 pub mod latency;
+#[doc(hidden)]
 pub mod links;
+#[doc(hidden)]
 pub mod machine;
+#[doc(hidden)]
 pub mod rate;
+#[doc(hidden)]
 pub mod time;
 
 #[doc(hidden)]
 pub mod account;
 mod client;
+#[doc(hidden)]
 pub mod explain;
+#[doc(hidden)]
 pub mod history;
 #[doc(hidden)]
 pub mod hold;
 #[doc(hidden)]
 pub mod reach;
+#[doc(hidden)]
 pub mod script;
+#[doc(hidden)]
+pub mod shiviz;
 pub mod swarm;
 pub mod trace;
+pub mod transcript;
+#[doc(hidden)]
 pub mod view;
+#[doc(hidden)]
 pub mod world;
 
-pub use chance::Seed;
 pub use client::RequestError;
 pub use dynamo_core::ClientId;
-pub use history::{
-    Bookmark, Branch, BranchError, Cursor, PickName, Place, Run, Saved, Tree, link, recorded,
-    run as timeline,
-};
-pub use latency::Latency;
-pub use script::{Command, ParseError, Script, Setup, settings};
+pub use history::Run;
+pub use script::{Command, ParseError, Script, Setup};
 pub use time::{Moment, Time};
-pub use trace::{
-    Condition, EventId, Finding, Record, Recorder, Settled, Status, Trace, TraceEvent, Wait, idle,
-    shiviz, tally, transcript, until,
-};
+pub use trace::event::TraceEvent;
+pub use trace::finding::{Finding, Status};
 pub use view::View;
-pub use world::{Actor, Progress, World, disk, network};

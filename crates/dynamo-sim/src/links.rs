@@ -33,20 +33,17 @@ impl Links {
     }
 
     /// The same links without any fault.
-    #[doc(hidden)]
     pub fn without_faults(&self) -> Self {
         let client_zones = self.client_zones.clone();
         Links { client_zones, zone_delay: self.zone_delay, ..Links::default() }
     }
 
     /// The name of the zone of each client that has one.
-    #[doc(hidden)]
     pub fn client_zones(&self) -> &Map<ClientId, String> {
         &self.client_zones
     }
 
     /// The delay that is added to every message between zones.
-    #[doc(hidden)]
     pub fn zone_delay(&self) -> Duration {
         self.zone_delay
     }
@@ -127,7 +124,6 @@ impl Cuts {
     }
 
     /// Whether there are some, and each of them still works in the other direction.
-    #[doc(hidden)]
     pub fn are_one_way(&self) -> bool {
         !self.is_empty() && self.iter().all(|(from, to)| !self.holds_back(to, from))
     }

@@ -3,7 +3,8 @@
 
 use std::fmt;
 
-use dynamo_core::{Duration, LocalTime, MessageKind};
+use dynamo_core::message::MessageKind;
+use dynamo_core::{Duration, LocalTime};
 use serde::{Deserialize, Serialize};
 
 use crate::time::Time;
@@ -176,7 +177,7 @@ impl MachineState {
 
 /// Whether a slow machine delays this kind of message. Its links are fast: only the work for clients
 /// and replicas is slow.
-pub fn is_data(kind: MessageKind) -> bool {
+pub(crate) fn is_data(kind: MessageKind) -> bool {
     !matches!(
         kind,
         MessageKind::Ping

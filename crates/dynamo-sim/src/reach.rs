@@ -12,10 +12,8 @@ use dynamo_core::{ClientId, Endpoint, NodeId, Timer};
 
 use crate::links::Links;
 use crate::view::View;
-pub use balancer::entries;
-#[doc(hidden)]
-pub use balancer::pin_entries;
 pub(crate) use balancer::{Backend, choices};
+pub use balancer::{entries, pin_entries};
 pub use walk::Walk;
 
 /// Whether no link is cut or held.

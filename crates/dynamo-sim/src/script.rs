@@ -31,7 +31,7 @@ mod layout;
 mod levels;
 mod limits;
 mod lists;
-mod misreading;
+pub mod misreading;
 mod names;
 mod pace;
 mod parse;
@@ -42,7 +42,7 @@ mod roster;
 mod setting;
 mod setting_spec;
 mod setting_table;
-pub mod settings;
+pub(crate) mod settings;
 mod setup;
 mod source;
 mod suggest;
@@ -55,44 +55,34 @@ mod verbs;
 mod words;
 mod workload;
 
-#[doc(hidden)]
 pub use aliases::{aliased_command, event_name, setting_name, standard_term};
 pub use command::{
     Command, ContextChoice, Cut, LinkCommand, MessageFault, MessageRef, OperationCommand,
     OperationKind,
 };
 pub use command_table::{COMMANDS, CommandSpec};
-#[doc(hidden)]
-pub use error::edit_distance;
-pub use error::{END_OF_LINE, ParseError, did_you_mean, nearest};
-#[doc(hidden)]
+pub use error::{END_OF_LINE, ParseError, did_you_mean, edit_distance, nearest};
 pub use examples::REQUEST_EXAMPLES;
-#[doc(hidden)]
 pub use faults::{FaultChange, FaultKind};
-pub use limits::{MAX_CLIENTS, MAX_COMMANDS, MAX_LAB_NODES, MAX_NODES, MAX_TEXT_BYTES, MAX_TIME};
-pub use lists::{LatencyRule, MAX_WEIGHT};
-#[doc(hidden)]
+pub(crate) use limits::MAX_LAB_NODES;
+pub use limits::{MAX_CLIENTS, MAX_COMMANDS, MAX_NODES, MAX_TEXT_BYTES, MAX_TIME};
+pub use lists::LatencyRule;
 pub use misreading::{misreading, printed_misreading};
 pub(crate) use parse::{lines, read_branch_line, read_script};
-#[doc(hidden)]
 pub use print::Quoted;
 pub(crate) use print::Word;
 pub use setting::Setting;
-pub use setting_spec::{FIELDS, Field, SettingGroup, SettingSpec};
+pub use setting_spec::{FIELDS, SettingGroup, SettingSpec};
 pub use setting_table::{NOT_FOUND_LABEL, SETTINGS};
 pub use setup::{Driven, Setup};
-pub use source::check_encoding;
-#[doc(hidden)]
-pub use source::half_width;
 pub(crate) use source::is_space;
-#[doc(hidden)]
+pub use source::{check_encoding, half_width};
 pub use suggest::closest_events;
-#[doc(hidden)]
 pub use unused::{stopped_clocks, unused_settings};
 pub use values::node;
 pub(crate) use values::{moment, named_node};
 pub(crate) use words::Words;
-pub use workload::{MAX_WORKLOAD, Workload};
+pub use workload::Workload;
 
 use std::fmt;
 

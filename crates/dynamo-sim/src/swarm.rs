@@ -16,7 +16,10 @@ mod search;
 mod setup;
 mod timing;
 
-use dynamo_core::{Detector, Duration, EngineKind, Key, Knob, NodeId};
+use dynamo_core::config::Detector;
+use dynamo_core::knob::Knob;
+use dynamo_core::storage::EngineKind;
+use dynamo_core::{Duration, Key, NodeId};
 
 use crate::chance::Seed;
 use crate::rate::Rate;

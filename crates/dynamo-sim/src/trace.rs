@@ -1,32 +1,34 @@
 //! What happened: the records of a run. Picture, checks, captions and tests read nothing else.
 
-mod event;
-mod finding;
+pub(crate) mod event;
+pub(crate) mod finding;
+#[doc(hidden)]
 pub mod idle;
 mod landmarks;
 #[doc(hidden)]
 pub mod loads;
 mod local_quorums;
 mod segment;
-pub mod shiviz;
+#[doc(hidden)]
 pub mod tally;
+#[doc(hidden)]
 pub mod timeouts;
-pub mod transcript;
+#[doc(hidden)]
 pub mod until;
 mod weight;
 mod work;
 
-use dynamo_core::{Message, MessageName, Operation, Shared, wire};
+use dynamo_core::message::MessageName;
+use dynamo_core::{Message, Operation, Shared, wire};
 use serde::ser::SerializeSeq;
 use serde::{Serialize, Serializer};
 
 use crate::script::Setup;
 use crate::time::{Moment, Time};
-pub use event::{
-    Access, DiskFault, Doubt, Ended, EventId, Loss, QuorumKind, Record, Refused, Started,
-    TraceEvent,
-};
-pub use finding::{Finding, Settled, Status, Wait};
+pub use event::{Access, DiskFault, Doubt, Ended, EventId, Loss, Record, Refused, Started};
+pub(crate) use event::{QuorumKind, TraceEvent};
+pub(crate) use finding::{Finding, Status};
+pub use finding::{Settled, Wait};
 pub(crate) use landmarks::Topic;
 use segment::{SEGMENT, Segment};
 pub use until::Condition;
@@ -60,12 +62,12 @@ pub struct Trace {
     /// Their weight.
     open_weight: usize,
     /// The setup, if it has display names for the transcript.
-    named: Option<Shared<Setup>>,
+    pub(crate) named: Option<Shared<Setup>>,
 }
 
 impl Trace {
     /// An empty trace whose transcript uses the display names of this setup.
-    pub fn for_setup(setup: &Setup) -> Self {
+    pub(crate) fn for_setup(setup: &Setup) -> Self {
         let named = (!setup.layout.names.is_empty()).then(|| Shared::new(setup.clone()));
         Trace { named, ..Trace::default() }
     }
@@ -110,7 +112,7 @@ impl Trace {
 
     /// Maps the records up to a time. The function may look up others in the copy that it gets, which
     /// keeps few of them unpacked: all together can take gigabytes.
-    fn scan<T>(
+    pub(crate) fn scan<T>(
         &self,
         until: Time,
         mut map: impl FnMut(&Trace, EventId, &Record) -> Option<T>,

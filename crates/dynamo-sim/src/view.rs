@@ -2,31 +2,33 @@
 
 mod apply;
 mod by_request;
-#[doc(hidden)]
 pub mod requests;
 mod tree_diff;
 mod trees;
 
+use dynamo_core::clock::Dot;
 use dynamo_core::collections::{self, Map, Set};
+use dynamo_core::membership::Membership;
+use dynamo_core::message::MessageName;
+use dynamo_core::quorum::Quorum;
+use dynamo_core::ring::Replica;
+use dynamo_core::storage::{EngineKind, Recovery};
 use dynamo_core::{
-    Boot, Change, ClientId, Dot, Duration, EngineKind, History, Key, Membership, Message,
-    MessageName, NodeId, Operation, Quorum, Recovery, Replica, RequestId, Ring, Shared, Slot,
-    Store, Ticket, Timer, Versions,
+    Boot, Change, ClientId, Duration, History, Key, Message, NodeId, Operation, RequestId, Ring,
+    Shared, Slot, Store, Ticket, Timer, Versions,
 };
 
 use crate::links::Links;
 use crate::machine::MachineState;
 use crate::script::Setup;
-pub use crate::settings::Settings;
+pub use crate::script::settings::Settings;
 use crate::time::{Moment, Time};
 use crate::trace::{Ended, EventId, Loss, Started};
-pub use by_request::ByRequest;
-#[doc(hidden)]
+use by_request::ByRequest;
 pub use by_request::Labels;
-pub use tree_diff::{DiffBelow, RangeDiff, TreeDiff};
 
 /// How long an operation counts as just ended.
-pub const LATELY: Duration = Duration::millis(120);
+const LATELY: Duration = Duration::millis(120);
 
 /// The state of a run at a moment.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -5,7 +5,7 @@
 
 pub mod clients;
 mod commands;
-pub mod disk;
+mod disk;
 pub mod event_queue;
 mod faults;
 mod flights;
@@ -24,15 +24,17 @@ mod workloads;
 use std::collections::VecDeque;
 
 use dynamo_core::collections::{Map, Set};
+use dynamo_core::config::Detector;
+use dynamo_core::membership::Membership;
 use dynamo_core::{
-    Boot, ClientId, Config, Detector, Effect, Effects, Endpoint, Input, LocalTime, Membership,
-    Node, NodeId, RequestId, Ring, Shared, Timer,
+    Boot, ClientId, Config, Effect, Effects, Endpoint, Input, LocalTime, Node, NodeId, RequestId,
+    Ring, Shared, Timer,
 };
 
 use crate::script::{Command, MAX_TIME, Script, Setup, Trigger};
-use crate::settings::Settings;
 use crate::time::{Moment, Time};
 use crate::trace::{EVENT_WORK, EventId, Loss, Record, Recorder, Refused, TraceEvent};
+use crate::view::Settings;
 use clients::Clients;
 use event_queue::EventQueue;
 use flights::{FlightId, Flights};
@@ -48,7 +50,6 @@ use workloads::{RunningWorkload, Stopped};
 pub const MAX_RECORDS: u32 = 1_000_000;
 /// The most work of a run. Events alone do not bound it: one may build a ring of thousands of
 /// tokens, or merge thousands of siblings.
-#[doc(hidden)]
 pub const MAX_WORK: u64 = 6_000_000 * EVENT_WORK;
 
 /// The process of a node: the node itself, or a wrapper that tampers with it.
@@ -239,7 +240,6 @@ impl<A: Actor> World<A> {
     }
 
     /// The work so far: that of every record, and what the processes have counted.
-    #[doc(hidden)]
     pub fn work(&self) -> u64 {
         self.work
     }

@@ -1,7 +1,8 @@
 //! Scripts that parse, but would not do what they say.
 
+use dynamo_sim::history::Saved;
 use dynamo_sim::script::{misreading, printed_misreading};
-use dynamo_sim::{Saved, swarm};
+use dynamo_sim::swarm;
 
 const ZONES: &str = "setup nodes=6 rf=6 zones=\"east: n1-n3, west: n4-n6\"";
 

@@ -1,6 +1,7 @@
 //! Runs as people type and save them open like clean ones, and what stays wrong is told plainly.
 
-use dynamo_sim::{ParseError, Saved, Script};
+use dynamo_sim::history::Saved;
+use dynamo_sim::{ParseError, Script};
 
 const CLEAN: &str = "dynamo 1\n# Käse\nsetup nodes=5 n=3 r=2 w=2 seed=7\nat 1s crash n3\n\
                      at 2s c1.1 put \"a  b\" \"“M”, N=3\" via n1\nuntil 4s\nexpect durability\n";

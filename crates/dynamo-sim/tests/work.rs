@@ -1,8 +1,8 @@
 //! The limit on work counts what events do not, and counts the same however a run is played.
 
-use dynamo_sim::trace::EVENT_WORK;
-use dynamo_sim::world::MAX_WORK;
-use dynamo_sim::{EventId, Moment, Record, Recorder, Run, Script, Time, World};
+use dynamo_sim::trace::{EVENT_WORK, EventId, Record, Recorder};
+use dynamo_sim::world::{MAX_WORK, World};
+use dynamo_sim::{Moment, Run, Script, Time};
 
 fn join(tokens: u16) -> Script {
     let setup = format!("setup nodes=8 strategy=1 tokens={tokens}");

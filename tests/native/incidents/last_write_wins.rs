@@ -1,6 +1,6 @@
 //! Last write wins is checked on its own terms.
 
-use dynamo_check::Summary;
+use dynamo_check::summary::Summary;
 use dynamo_sim::Status;
 use dynamo_tests::planted::hints::DropsHints;
 use dynamo_tests::planted::reads::AnswersNothing;

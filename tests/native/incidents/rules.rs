@@ -1,7 +1,9 @@
 //! The rules for quorums, fallbacks and hints are checked directly, also where a fault would excuse
 //! their outcome. Each test edits a sound trace; `cargo xtask bugs` plants the same bugs in the core.
 
-use dynamo_core::{Fact, MessageKind, NodeId, Subject};
+use dynamo_core::id::Subject;
+use dynamo_core::message::MessageKind;
+use dynamo_core::{Fact, NodeId};
 use dynamo_sim::{Run, Status, TraceEvent};
 
 use super::evidence::{RING, status};

@@ -3,12 +3,14 @@
 use std::collections::BTreeSet;
 
 use dynamo_check::audit::{Anomaly, Audit, AuditedTallies, Flag};
-use dynamo_check::{CheckCursor, Review, Summary, confirmed_findings, findings, report};
+use dynamo_check::cursor::CheckCursor;
+use dynamo_check::summary::Summary;
+use dynamo_check::{Review, confirmed_findings, findings, report};
 use dynamo_lab::health::{Timeline, interval_for};
 use dynamo_lab::measure::{Measure, Sample, measure};
 use dynamo_sim::script::stopped_clocks;
-use dynamo_sim::tally::Counter;
 use dynamo_sim::trace::Ended;
+use dynamo_sim::trace::tally::Counter;
 use dynamo_sim::trace::timeouts::{Warnings, warnings};
 use dynamo_sim::{Finding, Moment, Run, Script, Status, Time, TraceEvent, swarm};
 

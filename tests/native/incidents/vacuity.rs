@@ -1,6 +1,6 @@
 //! An `ok` means checked and true, and says what it left out.
 
-use dynamo_check::Summary;
+use dynamo_check::summary::Summary;
 use dynamo_tests::planted::replicas::ShortensTheGrace;
 use dynamo_tests::planted::settings::{
     AlwaysExchanges, NeverCollects, NeverFlushes, NeverHints, ReadRepair,

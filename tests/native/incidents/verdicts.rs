@@ -1,6 +1,8 @@
 //! Checks neither pass what is broken nor fail what is right.
 
-use dynamo_lab::{CellResult, Measure, judge};
+use dynamo_lab::judge;
+use dynamo_lab::measure::Measure;
+use dynamo_lab::result::CellResult;
 use dynamo_sim::{Moment, TraceEvent};
 
 use super::{finding, play};

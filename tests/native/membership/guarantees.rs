@@ -74,7 +74,8 @@ fn a_local_quorum_is_checked_during_and_after_a_change() {
                 "{EIGHT} {NO_REPAIR} driven=client; at 0s cut zone east from zone west; \
                  at 0s c1 put k v; at 1s heal; at 1s {change}; at {time} c1 get k; until 21s"
             ));
-            let found = dynamo_lab::judge_with::<Wrapped<AnswersNothing>>(run.script()).findings;
+            let found =
+                dynamo_lab::judge::judge_with::<Wrapped<AnswersNothing>>(run.script()).findings;
             for check in ["sessions", "overlap"] {
                 assert_eq!(finding(&run, check).status, Status::Holds);
                 let found = found.iter().find(|it| it.check == check).expect("a check");

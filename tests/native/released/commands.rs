@@ -1,13 +1,14 @@
 //! The commands and protocol events of released scripts keep their meaning.
 
-use dynamo_core::{Change, ClientId, Member, MessageKind, NotFound, Strategy, Strictness};
+use dynamo_core::message::MessageKind;
+use dynamo_core::{Change, ClientId, Member, NotFound, Strategy, Strictness};
 use dynamo_sim::latency::Model;
 use dynamo_sim::machine::{Drift, MachineFault};
 use dynamo_sim::script::{
-    Command, ContextChoice, Cut, Expectation, LinkCommand, MessageFault, MessageRef,
-    OperationCommand, OperationKind, Setting, Trigger, Workload,
+    ContextChoice, Cut, Expectation, LinkCommand, MessageFault, MessageRef, OperationCommand,
+    OperationKind, Setting, Trigger, Workload,
 };
-use dynamo_sim::{Moment, Run, Time};
+use dynamo_sim::{Command, Moment, Run, Time};
 
 use super::{at, ends, key, ms, n, operation, put, rate, request, script, told, when, zone};
 

@@ -2,8 +2,9 @@
 
 use dynamo_lab::tune::{Input, Inputs};
 use dynamo_samples::{sample, samples};
-use dynamo_sim::link::Link;
-use dynamo_sim::{Bookmark, Moment, PickName, Saved, Script, Time};
+use dynamo_sim::history::link::Link;
+use dynamo_sim::history::{Bookmark, PickName, Saved};
+use dynamo_sim::{Moment, Script, Time};
 
 use super::{at, key, n};
 

@@ -2,7 +2,8 @@
 
 use dynamo_check::{findings, unmet};
 use dynamo_samples::samples;
-use dynamo_sim::{Run, Saved, Script};
+use dynamo_sim::history::Saved;
+use dynamo_sim::{Run, Script};
 
 use super::script;
 

@@ -1,16 +1,18 @@
 //! The settings of released scripts keep their meaning and their defaults.
 
-use dynamo_core::{
-    Change, ClientId, CoordinatorChoice, Detector, Duration, EngineKind, Interval, Knob,
-    MessageKind, NotFound, Quorum, Strictness, Versioning,
-};
+use dynamo_core::config::{CoordinatorChoice, Detector};
+use dynamo_core::knob::{Interval, Knob};
+use dynamo_core::message::MessageKind;
+use dynamo_core::quorum::Quorum;
+use dynamo_core::storage::EngineKind;
+use dynamo_core::{Change, ClientId, Duration, NotFound, Strictness, Versioning};
 use dynamo_samples::samples;
+use dynamo_sim::chance::Seed;
 use dynamo_sim::latency::{Latency, Model};
 use dynamo_sim::script::{
-    Command, ContextChoice, Driven, FIELDS, LatencyRule, OperationCommand, Setting, Trigger,
-    Workload,
+    ContextChoice, Driven, FIELDS, LatencyRule, OperationCommand, Setting, Trigger, Workload,
 };
-use dynamo_sim::{Script, Seed, Setup};
+use dynamo_sim::{Command, Script, Setup};
 
 use super::{key, ms, n, put, rate, script, told, when, zone};
 

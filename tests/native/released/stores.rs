@@ -7,9 +7,11 @@ use std::convert::Infallible;
 use std::fmt::Write;
 
 use dynamo_core::byte_store::{ByteEngine, ByteStore, EngineError};
+use dynamo_core::clock::Dot;
+use dynamo_core::membership::{Membership, Stage};
 use dynamo_core::{
-    Boot, Config, Dot, LocalTime, Membership, NodeId, Operation, Outcome, Ring, Shared, Slot,
-    Stage, Strategy, Versioning, Versions,
+    Boot, Config, LocalTime, NodeId, Operation, Outcome, Ring, Shared, Slot, Strategy, Versioning,
+    Versions,
 };
 use dynamo_samples::{Sample, samples};
 

@@ -1,16 +1,19 @@
 //! Random setups and lines, for what has to hold for every run text.
 
+use dynamo_core::config::{CoordinatorChoice, Detector};
+use dynamo_core::knob::{Interval, Knob};
+use dynamo_core::message::MessageKind;
 use dynamo_core::{
-    Change, ClientId, Config, CoordinatorChoice, Detector, Duration, Endpoint, Fact, Interval, Key,
-    Knob, Member, MessageKind, NodeId, NotFound, RequestId, Strictness, Value, Zone,
+    Change, ClientId, Config, Duration, Endpoint, Fact, Key, Member, NodeId, NotFound, RequestId,
+    Strictness, Value, Zone,
 };
-use dynamo_sim::latency::Model;
+use dynamo_sim::latency::{Latency, Model};
 use dynamo_sim::machine::{Drift, MAX_DRIFT, MAX_SKEW, MAX_SLOWNESS, MachineFault};
 use dynamo_sim::script::{
-    Command, ContextChoice, Cut, Driven, LatencyRule, Line, LinkCommand, MessageFault, MessageRef,
+    ContextChoice, Cut, Driven, LatencyRule, Line, LinkCommand, MessageFault, MessageRef,
     OperationCommand, OperationKind, Pattern, Rate, Setting, Trigger, Workload,
 };
-use dynamo_sim::{Latency, Moment, Setup, Time};
+use dynamo_sim::{Command, Moment, Setup, Time};
 use proptest::prelude::*;
 
 fn node() -> impl Strategy<Value = NodeId> {

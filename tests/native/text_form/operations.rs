@@ -91,7 +91,8 @@ fn the_dead_node_does_not_excuse_a_removal_that_never_completes() {
         let script =
             script(&format!("; at 0s c1 put k v; at 1s crash n2; at 2s {change}; until 60s"));
         assert_eq!(membership(dynamo_lab::judge(&script).findings).status, Status::Holds);
-        let found = membership(dynamo_lab::judge_with::<Wrapped<NeverGives>>(&script).findings);
+        let found =
+            membership(dynamo_lab::judge::judge_with::<Wrapped<NeverGives>>(&script).findings);
         assert_eq!(found.status, Status::Violated, "{found}");
     }
 }

@@ -181,6 +181,6 @@ fn a_term_in_the_wrong_place_says_what_to_write() {
 #[test]
 fn an_axis_accepts_aliases() {
     let axes = ["rf=5", "r=one,quorum,all"].map(|axis| axis.parse().unwrap());
-    let cells = dynamo_lab::Experiment::new(&script(""), &axes).unwrap().cells;
+    let cells = dynamo_lab::experiment::Experiment::new(&script(""), &axes).unwrap().cells;
     assert_eq!(cells.iter().map(|it| it.script.setup.quorum.r()).collect::<Vec<_>>(), [1, 3, 5]);
 }

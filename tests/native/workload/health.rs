@@ -4,7 +4,7 @@ use dynamo_core::Duration;
 use dynamo_lab::health::chart::HealthChart;
 use dynamo_lab::health::variant::Variant;
 use dynamo_lab::health::{Timeline, describe, interval_for};
-use dynamo_lab::{Measure, measure};
+use dynamo_lab::measure::{Measure, measure};
 use dynamo_scene::shape::Point;
 use dynamo_sim::{Run, Time, TraceEvent, transcript};
 
@@ -65,7 +65,10 @@ fn lost_writes_agree_with_the_summary_of_the_checks() {
     let (mut lost, single) = (Vec::new(), "at 0s set w=1\nat 0s cut n1 c1 from n2 n3 n4 n5\n");
     for faults in [wiped.to_string(), format!("{single}{removed}at 5s restart n3\n")] {
         let run = play(&format!("at 0s workload keys=20 length=2s\n{faults}until 30s\n"));
-        assert_eq!(timeline(&run).lost_writes, dynamo_check::Summary::of(&run).lost_writes);
+        assert_eq!(
+            timeline(&run).lost_writes,
+            dynamo_check::summary::Summary::of(&run).lost_writes
+        );
         lost.push(timeline(&run).lost_writes);
     }
     assert!(!lost.contains(&0), "{lost:?}");
@@ -116,8 +119,9 @@ fn the_meter_the_chart_and_the_laboratory_leave_failed_requests_out_of_latency()
     let chart = Timeline::of(&run, end, Duration::millis(500)).total;
     assert!(meter.counts[2] > 100 && puts.requests() == 0, "{:?}", meter.counts);
     assert_eq!((meter.counts, meter.slowest), (chart.counts, chart.slowest));
-    let measured = dynamo_lab::CellResult::of_run(run.script());
-    let laboratory = measured.of(dynamo_lab::Measure::Get).estimate(500).and_then(|it| it.value);
+    let measured = dynamo_lab::result::CellResult::of_run(run.script());
+    let laboratory =
+        measured.of(dynamo_lab::measure::Measure::Get).estimate(500).and_then(|it| it.value);
     assert_eq!([meter.percentile(500), chart.percentile(500)], [laboratory; 2]);
     assert_eq!(laboratory.map(|micros| (micros + 50) / 100), Some(183));
 }

@@ -13,11 +13,12 @@ use std::rc::Rc;
 use std::time::Instant;
 
 use dynamo_core::byte_store::{ByteEngine, ByteStore};
+use dynamo_core::clock::CausalContext;
 use dynamo_core::message::{Hop, Put, PutOutcome};
 use dynamo_core::{
-    Boot, CausalContext, ClientId, Config, ContextToken, Duration, Effect, Effects, Input, Key,
-    LocalTime, Member, Message, Node, NodeId, Operation, Outcome, RequestId, Ring, Slot, Store,
-    Strategy, Strictness, Timer, Value, wire,
+    Boot, ClientId, Config, ContextToken, Duration, Effect, Effects, Input, Key, LocalTime, Member,
+    Message, Node, NodeId, Operation, Outcome, RequestId, Ring, Slot, Store, Strategy, Strictness,
+    Timer, Value, wire,
 };
 
 const ROUNDS: usize = 5;

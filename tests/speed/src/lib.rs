@@ -15,9 +15,11 @@ mod toy;
 use std::fmt::{self, Write};
 
 use dynamo_core::{Duration, Node, NodeId};
+use dynamo_sim::chance::Seed;
 use dynamo_sim::latency::Model;
 use dynamo_sim::script::Rate;
-use dynamo_sim::{Actor, Seed, Setup, Time};
+use dynamo_sim::world::Actor;
+use dynamo_sim::{Setup, Time};
 use wasm_bindgen::prelude::*;
 
 use load::{Keep, Load};

@@ -3,10 +3,9 @@
 use dynamo_core::{ClientId, Duration, Key, NodeId, RequestId, Value, wire};
 use dynamo_sim::chance::Chance;
 use dynamo_sim::script::{ContextChoice, OperationCommand, OperationKind};
-use dynamo_sim::{
-    Actor, Command, EventId, Moment, Progress, Record, Recorder, Script, Setup, Time, Trace,
-    TraceEvent, World,
-};
+use dynamo_sim::trace::{EventId, Record, Recorder, Trace};
+use dynamo_sim::world::{Actor, Progress, World};
+use dynamo_sim::{Command, Moment, Script, Setup, Time, TraceEvent};
 
 /// Keys of a usual load.
 const KEYS: u32 = 1_000;

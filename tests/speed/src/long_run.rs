@@ -9,9 +9,10 @@
 use std::hint::black_box;
 use std::time::Instant;
 
-use dynamo_check::CheckCursor;
+use dynamo_check::cursor::CheckCursor;
 use dynamo_lab::judge;
-use dynamo_sim::{Command, Moment, Run, Seed, Time};
+use dynamo_sim::chance::Seed;
+use dynamo_sim::{Command, Moment, Run, Time};
 
 /// Acts of the run: enough for 100,000 records.
 const ACTS: u32 = 3_000;

@@ -2,20 +2,22 @@
 //! messages of its own. What a world adds (effects carried out one by one, records, commands) is
 //! left out; [`crate::toy`] has it.
 
-use dynamo_core::node::get::{Get, GetOutcome, GetReply};
-use dynamo_core::node::put::{Hop, Put, PutOutcome, PutReply};
-use dynamo_core::{
-    ClientId, ContextToken, Duration, Endpoint, Key, Message, MessageKind, MessageName, NodeId,
-    NotFound, RequestId, Shared, Sibling, Strictness, Subject, Value,
+use dynamo_core::id::Subject;
+use dynamo_core::message::{
+    Get, GetOutcome, GetReply, Hop, MessageKind, MessageName, Put, PutOutcome, PutReply,
 };
-use dynamo_sim::Time;
+use dynamo_core::{
+    ClientId, ContextToken, Duration, Endpoint, Key, Message, NodeId, NotFound, RequestId, Shared,
+    Sibling, Strictness, Value,
+};
 use dynamo_sim::chance::Chance;
-use dynamo_sim::network::Network;
-use dynamo_sim::script::{ContextChoice, OperationKind, Setup};
+use dynamo_sim::script::{ContextChoice, OperationKind};
 use dynamo_sim::trace::{Access, Started};
 use dynamo_sim::view::Settings;
 use dynamo_sim::world::clients::{Clients, OpenOperation};
 use dynamo_sim::world::event_queue::{EventQueue, Handle};
+use dynamo_sim::world::network::Network;
+use dynamo_sim::{Setup, Time};
 use rustc_hash::FxHashMap;
 
 use crate::toy::{EXPIRY, QUORUM, REPLICAS};

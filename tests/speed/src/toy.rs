@@ -2,13 +2,13 @@
 //! takes the newer version. The engine is ours, the protocol is not.
 
 use dynamo_core::clock::Actor as Writer;
-use dynamo_core::node::get::{GetOutcome, GetReply, Read, ReadReply};
-use dynamo_core::node::put::{PutOutcome, PutReply, Write};
+use dynamo_core::id::Subject;
+use dynamo_core::message::{GetOutcome, GetReply, PutOutcome, PutReply, Read, ReadReply, Write};
 use dynamo_core::{
     Boot, Config, ContextToken, Duration, Effects, Endpoint, Input, Key, LocalTime, Message,
-    NodeId, RequestId, Ring, Shared, Sibling, Slot, Store, Subject, Timer, Value, Versions,
+    NodeId, RequestId, Ring, Shared, Sibling, Slot, Store, Timer, Value, Versions,
 };
-use dynamo_sim::Actor;
+use dynamo_sim::world::Actor;
 use rustc_hash::FxHashMap;
 
 pub const REPLICAS: u16 = 3;

@@ -12,7 +12,7 @@ use std::thread;
 use std::time::Instant;
 
 use dynamo_core::Duration;
-use dynamo_lab::judge_until_violation;
+use dynamo_lab::judge::judge_until_violation;
 use dynamo_sim::script::Workload;
 use dynamo_sim::swarm::{FaultKind, PutMix, script_with};
 use dynamo_sim::{Command, Moment, Script, Setup};

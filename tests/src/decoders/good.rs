@@ -1,15 +1,17 @@
 //! Good bytes, taken from random worlds.
 
-use dynamo_core::node::put::Write;
+use dynamo_core::clock::CausalContext;
+use dynamo_core::message::{MessageKind, Write};
+use dynamo_core::storage::EngineKind;
 use dynamo_core::{
-    Boot, CausalContext, Config, ContextToken, Engine, EngineKind, Key, LocalTime, Message,
-    MessageKind, NodeId, Operation, Slot, Store, Versions, wire,
+    Boot, Config, ContextToken, Engine, Key, LocalTime, Message, NodeId, Operation, Slot, Store,
+    Versions, wire,
 };
-use dynamo_sim::link::Link;
-use dynamo_sim::recorded::Recorded;
-use dynamo_sim::{
-    Bookmark, Moment, PickName, Place, Run, Saved, Seed, Time, TraceEvent, Tree, swarm,
-};
+use dynamo_sim::chance::Seed;
+use dynamo_sim::history::link::Link;
+use dynamo_sim::history::recorded::Recorded;
+use dynamo_sim::history::{Bookmark, PickName, Place, Saved, Tree};
+use dynamo_sim::{Moment, Run, Time, TraceEvent, swarm};
 
 /// Worlds that are played for what is sent and stored in them.
 const WORLDS: u64 = 24;

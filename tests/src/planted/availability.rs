@@ -1,7 +1,8 @@
 //! Bugs that fail requests without corrupting any data.
 
+use dynamo_core::effect::Refusal;
 use dynamo_core::message::{PutOutcome, PutReply};
-use dynamo_core::{Effect, Effects, Endpoint, Fact, Input, Message, Refusal};
+use dynamo_core::{Effect, Effects, Endpoint, Fact, Input, Message};
 
 use super::Tamper;
 

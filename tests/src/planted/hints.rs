@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
+use dynamo_core::id::{Subject, TaskKind};
 use dynamo_core::{
-    Boot, Config, Effect, Effects, Input, Message, Operation, Slot, Store, Subject, TaskKind,
-    Timer, Versions,
+    Boot, Config, Effect, Effects, Input, Message, Operation, Slot, Store, Timer, Versions,
 };
 
 use super::{Known, Tamper, ack_of, heard, siblings_of, versions_of};

@@ -1,10 +1,10 @@
 //! Bugs in how members come and go.
 
-use dynamo_core::node::gossip::News;
-use dynamo_core::node::not_mine::NotMine;
+use dynamo_core::id::{Subject, Task, TaskKind};
+use dynamo_core::message::{News, NotMine};
 use dynamo_core::{
     Boot, Config, Effect, Effects, Fact, History, Input, LocalTime, Message, NodeId, Operation,
-    Shared, Store, Subject, Task, TaskKind,
+    Shared, Store,
 };
 
 use super::{Tamper, ack_of, heard};

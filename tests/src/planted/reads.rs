@@ -2,11 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use dynamo_core::node::get::{GetOutcome, ReadReply};
-use dynamo_core::node::put::Write;
+use dynamo_core::id::Subject;
+use dynamo_core::message::{GetOutcome, ReadReply, Write};
 use dynamo_core::{
-    Effect, Effects, Endpoint, Fact, Input, Key, Message, RequestId, Slot, Store, Subject, Value,
-    Versions,
+    Effect, Effects, Endpoint, Fact, Input, Key, Message, RequestId, Slot, Store, Value, Versions,
 };
 
 use super::{Tamper, heard, siblings_of, versions_of};

@@ -2,10 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use dynamo_core::node::put::PutOutcome;
+use dynamo_core::clock::CausalContext;
+use dynamo_core::message::PutOutcome;
 use dynamo_core::{
-    Boot, CausalContext, Config, Duration, Effect, Input, Message, NodeId, Operation, Slot, Store,
-    Ticket, Versions,
+    Boot, Config, Duration, Effect, Input, Message, NodeId, Operation, Slot, Store, Ticket,
+    Versions,
 };
 
 use super::{Tamper, siblings_of, versions_of};

@@ -1,10 +1,9 @@
 //! Bugs in how trees are built, compared and acted on.
 
-use dynamo_core::node::put::Write;
-use dynamo_core::node::sync::{Found, Places};
-use dynamo_core::{
-    Boot, Config, Effect, Hash, Input, Key, Message, Slot, Store, Subject, Task, TaskKind, Versions,
-};
+use dynamo_core::id::{Subject, Task, TaskKind};
+use dynamo_core::message::{Found, Places, Write};
+use dynamo_core::wire::Hash;
+use dynamo_core::{Boot, Config, Effect, Input, Key, Message, Slot, Store, Versions};
 
 use super::Tamper;
 

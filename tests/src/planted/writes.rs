@@ -2,11 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use dynamo_core::node::put::{PutOutcome, Write};
+use dynamo_core::clock::{Actor, CausalContext, Dot};
+use dynamo_core::effect::Refusal;
+use dynamo_core::id::Subject;
+use dynamo_core::message::{PutOutcome, Write};
 use dynamo_core::{
-    Actor, Boot, CausalContext, ClientId, Config, ContextToken, Dot, Effect, Effects, Endpoint,
-    Input, Key, Message, NodeId, Operation, Outcome, Refusal, Sibling, Subject, Ticket, Versioning,
-    Versions,
+    Boot, ClientId, Config, ContextToken, Effect, Effects, Endpoint, Input, Key, Message, NodeId,
+    Operation, Outcome, Sibling, Ticket, Versioning, Versions,
 };
 
 use super::{Known, Tamper, ack_of, heard, versions_of};

@@ -13,13 +13,13 @@ use dynamo_sim::Setup;
 
 use crate::adapters::{library, reload};
 use crate::platform::controls::ControlSet;
-pub use crate::platform::location::Form;
+pub(crate) use crate::platform::location::Form;
 use crate::platform::location::{base, hash, packaged_lesson, parameter, repaired};
 use crate::platform::{progress, random};
 use crate::state::surface::Surface;
 
 /// The action for a hash, or for what is packaged with the page. `None` stands for free play.
-pub fn asked(hash: &str) -> Option<Action> {
+pub(crate) fn asked(hash: &str) -> Option<Action> {
     match hash.is_empty().then(packaged_lesson).flatten() {
         Some(set) if set.starts_with("#practice=") => address::asked(&set, random::seed),
         Some(text) => address::opening(Route::Markdown(text.into(), 0), random::seed),
@@ -37,7 +37,7 @@ fn home() -> Option<Action> {
 }
 
 /// The session that the page begins with, and the workspace that stores it.
-pub fn session() -> (Session, Workspace) {
+pub(crate) fn session() -> (Session, Workspace) {
     let mut workspace = library::workspace();
     let session = match Form::of_the_address() {
         Form::Page => reload::resumed(begun(free_play()), &mut workspace, with_address),
@@ -48,7 +48,7 @@ pub fn session() -> (Session, Workspace) {
 }
 
 /// Applies the options of the address to the session that it has opened.
-pub fn with_address(session: Session) -> Session {
+pub(crate) fn with_address(session: Session) -> Session {
     let address = repaired();
     address.report(match Form::of_the_address() {
         Form::Page => with_options_and_layers(session, &address.hash),
@@ -58,7 +58,7 @@ pub fn with_address(session: Session) -> Session {
 }
 
 /// Applies the options of an embed's hash, and the mode that its controls imply.
-pub fn with_embed_options(session: Session, hash: &str) -> Session {
+pub(crate) fn with_embed_options(session: Session, hash: &str) -> Session {
     let session = with_options(session, hash);
     let is_only_merkle = Surface::of(&session).chosen.is_some_and(ControlSet::is_only_merkle);
     let names_look = part(hash, "mode").is_some() || part(hash, "view").is_some();
@@ -66,7 +66,7 @@ pub fn with_embed_options(session: Session, hash: &str) -> Session {
 }
 
 /// The session that an embed begins with.
-pub fn embedded() -> Session {
+pub(crate) fn embedded() -> Session {
     // Released hosts rely on the results of their commands with this seed.
     let mut session = with_address(begun(tour_cluster()));
     let surface = Surface::of(&session);
@@ -109,12 +109,12 @@ fn caught_up(mut session: Session) -> Session {
 }
 
 /// The address of the open lesson at its step, or that of the shown run.
-pub fn of(session: &Session, form: Form) -> Result<String, String> {
+pub(crate) fn of(session: &Session, form: Form) -> Result<String, String> {
     Ok(with_fragment(form, &fragment(session)?))
 }
 
 /// The URL of this page in a form, with a fragment.
-pub fn with_fragment(form: Form, fragment: &str) -> String {
+pub(crate) fn with_fragment(form: Form, fragment: &str) -> String {
     let query = match form {
         Form::Page => "",
         Form::Embed => "?embed",

@@ -19,11 +19,11 @@ const VIEW_SCENES: usize = 5;
 const VIEW_HEIGHT: f64 = 420.0;
 
 /// Draws a view at a moment and in a size.
-pub type Draw = dyn Fn(&Sight, (f64, f64)) -> Option<Picture>;
+pub(crate) type Draw = dyn Fn(&Sight, (f64, f64)) -> Option<Picture>;
 
 /// The rest of the run, or all of it if nothing more happens. With a size it is meant to stand in
 /// for the page's own stage, so it has no captions and keeps its classes.
-pub fn of(session: &Session, stage: Option<(f64, f64)>) -> String {
+pub(crate) fn of(session: &Session, stage: Option<(f64, f64)>) -> String {
     with_view(session, stage, None)
 }
 

@@ -7,7 +7,8 @@ use dynamo_session::host;
 use dynamo_session::session::{Branching, Clock, Navigate};
 use dynamo_session::shown::export;
 use dynamo_session::tour::famous;
-use dynamo_sim::{Moment, ParseError, Place, Run, Saved, Script, Time, transcript};
+use dynamo_sim::history::{Place, Saved};
+use dynamo_sim::{Moment, ParseError, Run, Script, Time, transcript};
 use js_sys::{Array, BigInt, Error, Map, Number, Object, Reflect};
 use serde::Serialize;
 use serde_wasm_bindgen::Serializer;
@@ -28,7 +29,7 @@ pub struct Dynamo {
 
 /// Sets `window.dynamo`, and keeps the translation script informed.
 #[hook]
-pub fn use_scripts(dispatch: &Dispatch, diagrams: Diagrams) {
+pub(crate) fn use_scripts(dispatch: &Dispatch, diagrams: Diagrams) {
     super::translation::use_untranslated(&dispatch.session());
     let page = dispatch.clone();
     use_effect_with((), move |()| {

@@ -11,7 +11,7 @@ extern "C" {
 }
 
 /// An entry of the search for each section. Without a connection there are none.
-pub async fn sections() -> Vec<Entry> {
+pub(crate) async fn sections() -> Vec<Entry> {
     let Ok(sections) = article_text().await else { return Vec::new() };
     let entry = |section: JsValue| {
         let section = section.as_string()?;

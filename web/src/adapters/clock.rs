@@ -15,7 +15,7 @@ use crate::state::store::Dispatch;
 /// Runs playback while `playing` is set: in frames, or in still pictures if the person prefers
 /// reduced motion.
 #[hook]
-pub fn use_playback(playing: bool, dispatch: &Dispatch) {
+pub(crate) fn use_playback(playing: bool, dispatch: &Dispatch) {
     let is_still = use_media(REDUCED_MOTION);
     let jumps = is_still && dispatch.session().player.is_lagging();
     let dispatch = dispatch.clone();
@@ -35,7 +35,7 @@ pub fn use_playback(playing: bool, dispatch: &Dispatch) {
 
 /// Repeats an action while it is due, once in each turn of the browser's event loop.
 #[hook]
-pub fn use_repeated(is_due: bool, action: Action, dispatch: &Dispatch) {
+pub(crate) fn use_repeated(is_due: bool, action: Action, dispatch: &Dispatch) {
     let dispatch = dispatch.clone();
     use_effect_with(is_due, move |is_due| {
         let slices = is_due.then(|| Interval::new(0, move || dispatch.dispatch(action.clone())));

@@ -5,7 +5,7 @@ use dynamo_scene::steps::notes::Note;
 use dynamo_session::course::outline;
 use dynamo_session::selection::topic::Topic;
 use dynamo_session::session::Session;
-use dynamo_sim::link::MAX_CHARACTERS;
+use dynamo_sim::history::link::MAX_CHARACTERS;
 use dynamo_sim::{Moment, Script, Time};
 
 use crate::platform::controls::{Control, ControlSet};
@@ -16,7 +16,7 @@ const SANDBOX: &str =
 
 /// What is embedded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kind {
+pub(crate) enum Kind {
     /// A run, and the time at which it begins.
     Run(Time),
     /// A lesson.
@@ -27,7 +27,7 @@ pub enum Kind {
 
 /// What an author chooses for an embed, as the text of each field.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Options {
+pub(crate) struct Options {
     /// The visible title.
     pub title: String,
     /// The text below it.
@@ -46,15 +46,15 @@ pub struct Options {
 
 impl Options {
     /// The start before anything has happened.
-    pub const BEGINNING: &str = "beginning";
+    pub(crate) const BEGINNING: &str = "beginning";
     /// The start at the current time or step.
-    pub const CURRENT: &str = "current";
+    pub(crate) const CURRENT: &str = "current";
     /// The controls of a widget.
-    pub const CHOSEN: &str = "chosen";
+    pub(crate) const CHOSEN: &str = "chosen";
 
     /// The start. A reader without controls watches how the state came about, and one with controls
     /// goes on from it.
-    pub fn start(&self) -> &str {
+    pub(crate) fn start(&self) -> &str {
         match (self.start.as_str(), self.controls.as_str()) {
             ("", "all" | Options::CHOSEN) => Options::CURRENT,
             ("", _) => Options::BEGINNING,
@@ -63,12 +63,12 @@ impl Options {
     }
 
     /// The mode.
-    pub fn topic(&self) -> Topic {
+    pub(crate) fn topic(&self) -> Topic {
         Topic::named(&self.mode).unwrap_or_default()
     }
 
     /// The controls of a widget.
-    pub fn chosen(&self) -> ControlSet {
+    pub(crate) fn chosen(&self) -> ControlSet {
         let default: &[Control] = match self.topic() {
             Topic::OneKey => &[Control::Put, Control::Get, Control::Crash],
             Topic::AllKeys => &[Control::Tokens],
@@ -100,7 +100,7 @@ struct Visible {
 
 /// Something to embed.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Embedding {
+pub(crate) struct Embedding {
     /// What it is.
     pub kind: Kind,
     /// The options to begin with.
@@ -114,7 +114,7 @@ pub struct Embedding {
 impl Embedding {
     /// The open lesson, or else the shown run with the view beside its ring. Fails if it does not fit
     /// in a URL.
-    pub fn of(session: &Session, view: Tab) -> Result<Self, String> {
+    pub(crate) fn of(session: &Session, view: Tab) -> Result<Self, String> {
         let fragment = &dynamo_session::address::embedded_fragment(session)?;
         let (document, trunk) = (&session.document, session.document.tree.trunk());
         if let Some(study) = document.shared_lesson() {
@@ -158,19 +158,19 @@ impl Embedding {
     }
 
     /// What this fragment opens, which has this title.
-    pub fn new(kind: Kind, fragment: &str, title: &str) -> Self {
+    pub(crate) fn new(kind: Kind, fragment: &str, title: &str) -> Self {
         let (title, start, controls) = (title.into(), Options::CURRENT.into(), "time".into());
         let defaults = Options { title, start, controls, ..Options::default() };
         Embedding { kind, defaults, visible: None, fragment: fragment.into() }
     }
 
     /// Whether it is a run of free play, of whose controls an author can choose some.
-    pub fn can_be_widget(&self) -> bool {
+    pub(crate) fn can_be_widget(&self) -> bool {
         self.visible.is_some()
     }
 
     /// The view that can be added beside the ring, and whether it is.
-    pub fn view(&self, options: &Options) -> Option<(Tab, bool)> {
+    pub(crate) fn view(&self, options: &Options) -> Option<(Tab, bool)> {
         let mut visible = self.visible?;
         let topic = options.topic();
         // The tree is that mode's picture.
@@ -190,7 +190,7 @@ impl Embedding {
     }
 
     /// The URL of the embed on a site. Fails if the options make it too long.
-    pub fn url(&self, site: &str, options: &Options) -> Result<String, String> {
+    pub(crate) fn url(&self, site: &str, options: &Options) -> Result<String, String> {
         let mut parts = Parts(self.fragment.split('&').map(String::from).collect());
         if options.start() == Options::BEGINNING {
             self.rewind(&mut parts);
@@ -244,7 +244,7 @@ impl Embedding {
     }
 
     /// The line of HTML.
-    pub fn code(&self, site: &str, options: &Options) -> Result<String, String> {
+    pub(crate) fn code(&self, site: &str, options: &Options) -> Result<String, String> {
         Ok(iframe(&self.url(site, options)?, self.title(options)))
     }
 }
@@ -273,7 +273,7 @@ fn is_captioned(script: &Script) -> bool {
 
 /// The line of HTML that embeds a URL. It is not lazy, or it would be blank in print; `start.js`
 /// defers the module instead. `data-external` keeps Quarto from inlining the page.
-pub fn iframe(url: &str, title: &str) -> String {
+pub(crate) fn iframe(url: &str, title: &str) -> String {
     let (url, title) = (attribute(url), attribute(title));
     format!(
         "<iframe src=\"{url}\" title=\"{title}\" width=\"100%\" height=\"560\" \

@@ -24,7 +24,7 @@ use crate::words;
 const URL_LIFETIME: u32 = 10 * 60_000;
 
 /// Whether this page was opened as a file.
-pub fn is_from_disk() -> bool {
+pub(crate) fn is_from_disk() -> bool {
     gloo_utils::window().location().protocol().is_ok_and(|protocol| protocol == "file:")
 }
 
@@ -49,7 +49,7 @@ fn download_notice(name: &str, saved: String, other_way: &str) -> Action {
 }
 
 /// Saves the whole document: the run with its branches, or a lesson that exists only as Markdown.
-pub fn save(session: &Session) -> Action {
+pub(crate) fn save(session: &Session) -> Action {
     let source = session.source();
     let session = source.as_ref().unwrap_or(session);
     let lesson = session.document.custom_lesson();
@@ -79,12 +79,12 @@ fn file_name(title: &str, ending: &str) -> String {
 }
 
 /// Saves an export of the run as a file.
-pub fn export(session: &Session, ending: &str, content: &Blob) -> Action {
+pub(crate) fn export(session: &Session, ending: &str, content: &Blob) -> Action {
     save_as(session.document.run.get().script().title().unwrap_or_default(), ending, content)
 }
 
 /// Saves a text as a file that is named after a title.
-pub fn save_text(title: &str, ending: &str, content: &str) -> Action {
+pub(crate) fn save_text(title: &str, ending: &str, content: &str) -> Action {
     match text(content) {
         Ok(content) => save_as(title, ending, &content),
         Err(_) => Action::Fail(NOT_SAVED.to_string()),
@@ -92,7 +92,7 @@ pub fn save_text(title: &str, ending: &str, content: &str) -> Action {
 }
 
 /// Saves a text that has a Copy button, too.
-pub fn save_copyable_text(title: &str, content: &str) -> Action {
+pub(crate) fn save_copyable_text(title: &str, content: &str) -> Action {
     let name = file_name(title, "txt");
     match text(content).and_then(|blob| download(&name, &blob)) {
         Ok(()) => download_notice(&name, file_saved(&name), "use Copy instead"),
@@ -101,13 +101,13 @@ pub fn save_copyable_text(title: &str, content: &str) -> Action {
 }
 
 /// Saves a document of the library as it is stored, even if it cannot be read.
-pub fn save_entry(entry: &Entry) -> Action {
+pub(crate) fn save_entry(entry: &Entry) -> Action {
     let ending = if dynamo_lessons::is_lesson(&entry.text) { "md" } else { "txt" };
     save_text(&entry.title, ending, &file::of_entry(entry))
 }
 
 /// Saves a file under a name that is derived from a title.
-pub fn save_as(title: &str, ending: &str, content: &Blob) -> Action {
+pub(crate) fn save_as(title: &str, ending: &str, content: &Blob) -> Action {
     let name = file_name(title, ending);
     match download(&name, content) {
         Ok(()) => download_notice(&name, file_saved(&name), "open the playground in a new tab"),
@@ -116,7 +116,7 @@ pub fn save_as(title: &str, ending: &str, content: &Blob) -> Action {
 }
 
 /// A file content made from a text.
-pub fn text(text: &str) -> Result<Blob, JsValue> {
+pub(crate) fn text(text: &str) -> Result<Blob, JsValue> {
     Blob::new_with_str_sequence(&js_sys::Array::of1(&text.into()))
 }
 
@@ -149,7 +149,7 @@ fn download(name: &str, blob: &Blob) -> Result<(), JsValue> {
 }
 
 /// Lets a person choose a file, and opens it.
-pub fn choose(dispatch: &Dispatch) {
+pub(crate) fn choose(dispatch: &Dispatch) {
     let chosen = web_sys::window()
         .and_then(|window| window.document())
         .and_then(|document| document.create_element("input").ok())
@@ -205,7 +205,7 @@ fn open(file: &File, text: Option<&str>, dispatch: &Dispatch) {
 
 /// Opens files that are dropped onto the page. Returns whether a file is held over it.
 #[hook]
-pub fn use_dropped_files() -> bool {
+pub(crate) fn use_dropped_files() -> bool {
     let (over, dispatch) = (use_state_eq(|| false), use_dispatch());
     let hear = {
         let over = over.setter();
@@ -237,7 +237,7 @@ pub fn use_dropped_files() -> bool {
 
 /// Ignores dropped files. Without this, a browser would show them in place of the page.
 #[hook]
-pub fn use_no_drops() {
+pub(crate) fn use_no_drops() {
     use_window_event("dragover", Event::prevent_default);
     use_window_event("drop", Event::prevent_default);
 }

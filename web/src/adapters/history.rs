@@ -215,7 +215,7 @@ fn has_same_route(before: &Session, session: &Session) -> bool {
 
 /// Keeps the address up to date, and follows Back, Forward and links.
 #[hook]
-pub fn use_history(session: &Rc<Session>, dispatch: &Dispatch) {
+pub(crate) fn use_history(session: &Rc<Session>, dispatch: &Dispatch) {
     let page = use_force_update();
     let history = use_mut_ref(|| History::new(session, page));
     use_effect({

@@ -9,7 +9,7 @@ use crate::platform::storage::Area;
 use crate::platform::{frame, location};
 
 /// An event of the window when this tab changes the library. Only other tabs get `storage`.
-pub const CHANGED: &str = "dynamo:stored";
+pub(crate) const CHANGED: &str = "dynamo:stored";
 
 fn announce() {
     _ = web_sys::Event::new(CHANGED).map(|it| gloo_utils::window().dispatch_event(&it));
@@ -47,7 +47,7 @@ impl Storage for Browser {
 }
 
 /// The workspace of this window, which is not started yet.
-pub fn workspace() -> Workspace {
+pub(crate) fn workspace() -> Workspace {
     let mut workspace = Workspace::new(open());
     if let Some(setting) = homework_setting() {
         let storage = Browser([Area::homework(), Area::homework_of_tab()]);
@@ -80,6 +80,6 @@ fn nonce() -> u32 {
 }
 
 /// Opens the library.
-pub fn open() -> Library {
+fn open() -> Library {
     Library::new(Box::new(Browser([Area::browser(), Area::tab()])), nonce())
 }

@@ -19,7 +19,7 @@ extern "C" {
 
 /// A file that plays a lesson without this site.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Package {
+pub(crate) enum Package {
     /// One HTML file.
     Html,
     /// A SCORM 1.2 package around that file.
@@ -38,7 +38,12 @@ impl Package {
     }
 
     /// A click handler that downloads a lesson in this format.
-    pub fn download(self, title: &str, lesson: &str, dispatch: &Dispatch) -> Callback<MouseEvent> {
+    pub(crate) fn download(
+        self,
+        title: &str,
+        lesson: &str,
+        dispatch: &Dispatch,
+    ) -> Callback<MouseEvent> {
         let captured = (title.to_string(), lesson.to_string(), dispatch.clone());
         Callback::from(move |_| {
             let (title, lesson, dispatch) = captured.clone();

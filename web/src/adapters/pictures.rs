@@ -5,8 +5,9 @@ use std::rc::Rc;
 
 use dynamo_lessons::Tab;
 use dynamo_scene::layout::WIDTH;
+use dynamo_scene::pick::Pick;
+use dynamo_scene::svg;
 use dynamo_scene::svg::Picture;
-use dynamo_scene::{Pick, svg};
 use dynamo_session::session::{Action, Session};
 use dynamo_session::shown::health::counts;
 use dynamo_session::shown::sight::{Magnifier, Sight};
@@ -15,7 +16,7 @@ use dynamo_sim::shiviz::shiviz;
 use wasm_bindgen::prelude::*;
 use web_sys::{Blob, CanvasRenderingContext2d, HtmlCanvasElement, HtmlImageElement};
 
-pub use crate::adapters::animation::Draw;
+pub(crate) use crate::adapters::animation::Draw;
 use crate::adapters::standalone::written_out;
 use crate::adapters::{animation, files};
 use crate::platform::frame::text_option;
@@ -31,7 +32,7 @@ const FINENESS: f64 = 2.0;
 
 /// What can be taken along beside the run itself.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Export {
+pub(crate) enum Export {
     /// The stage as an SVG file.
     Svg,
     /// The same in dots.
@@ -47,7 +48,7 @@ pub enum Export {
 }
 
 /// All of them, each with the name of its button.
-pub const EXPORTS: [(Export, &str); 6] = [
+pub(crate) const EXPORTS: [(Export, &str); 6] = [
     (Export::Svg, "Image (SVG)"),
     (Export::Png, "Image (PNG)"),
     (Export::Poster, "Poster (SVG)"),
@@ -58,7 +59,7 @@ pub const EXPORTS: [(Export, &str); 6] = [
 
 /// The picture of the open view.
 #[derive(Clone)]
-pub struct Figure {
+pub(crate) struct Figure {
     /// As it is on the page.
     pub picture: Picture,
     /// Draws it at other moments.
@@ -66,7 +67,7 @@ pub struct Figure {
 }
 
 /// Makes it and hands it to the browser as a file.
-pub fn take_along(
+pub(crate) fn take_along(
     session: &Session,
     what: Export,
     view: Option<&Figure>,
@@ -95,7 +96,7 @@ pub fn take_along(
 
 /// The stage at this moment as a file of its own, with the message diagram below if that is open.
 /// It has the colours that the page wears.
-pub fn picture(session: &Session, diagram: Option<&Picture>) -> String {
+pub(crate) fn picture(session: &Session, diagram: Option<&Picture>) -> String {
     let mut sight = Sight::of(session, session.playhead());
     sight.magnifier = Magnifier::of(session, stage_room::get());
     sight.pick = sight.pick.take().or_else(|| sight.overlapped().map(Pick::Request));
@@ -111,10 +112,10 @@ fn file(sight: &Sight, diagram: Option<&Picture>) -> String {
 }
 
 /// Draws a view in a size, if it is a diagram.
-pub type Diagrams = fn(Tab, &Sight, (f64, f64)) -> Option<Picture>;
+pub(crate) type Diagrams = fn(Tab, &Sight, (f64, f64)) -> Option<Picture>;
 
 /// The picture that stands for the open run or built-in lesson where its embed has not started.
-pub fn poster(session: &Session, diagrams: Diagrams) -> String {
+pub(crate) fn poster(session: &Session, diagrams: Diagrams) -> String {
     let lesson = session.document.study().and_then(|study| study.name.as_deref());
     if let Some(sight) = lesson.and_then(|name| cover::of_lesson(name, cover::PRINTED_RECORDS)) {
         return file(&sight, None);

@@ -45,7 +45,7 @@ thread_local! {
 }
 
 /// Notes a panic, so that a document which causes one each time is not reopened.
-pub fn note_panic() {
+pub(crate) fn note_panic() {
     HAS_STOPPED.set(true);
     storage::keep_here(PANIC, &format!("{} {}", IS_AFTER_STOP.get(), location::hash()));
 }
@@ -79,7 +79,7 @@ fn arrival(hash: &str) -> Arrival {
 
 /// The page with the user's own run, and as it was before a reload. `begun` is the page that the
 /// address opens. `with_address` applies its options, unless the user has moved on from those.
-pub fn resumed(
+pub(crate) fn resumed(
     begun: Session,
     workspace: &mut Workspace,
     with_address: fn(Session) -> Session,
@@ -134,7 +134,7 @@ fn stored_merge() -> Option<(RequestId, Rc<Draft>)> {
 
 /// Restores the typed fields, and stores run and fields when the page is hidden or closes.
 #[hook]
-pub fn use_reload(session: &Rc<Session>, dispatch: &Dispatch) {
+pub(crate) fn use_reload(session: &Rc<Session>, dispatch: &Dispatch) {
     // The fields of a tool or of the merge form exist once it is open, which renews the selection.
     let waiting = use_mut_ref(|| {
         let typed = storage::read_here(TYPED).filter(|_| is_resumed()).unwrap_or_default();

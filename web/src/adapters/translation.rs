@@ -17,7 +17,7 @@ extern "C" {
 
 /// Sends the run's keys, values and node names, before the text that contains them is rendered.
 #[hook]
-pub fn use_untranslated(session: &Session) {
+pub(crate) fn use_untranslated(session: &Session) {
     let (document, focus) = (&session.document, &session.selection.focus);
     use_memo((Rc::as_ptr(&document.tree), document.place, focus.clone()), |_| {
         let (run, names) = (document.run.get(), js_sys::Array::new());

@@ -18,12 +18,12 @@ thread_local! {
 /// Remembers the script for the card. Call it before anything is rendered from the run: if the run
 /// causes a panic, it is the one to report.
 #[hook]
-pub fn use_script(run: &SharedRun) {
+pub(crate) fn use_script(run: &SharedRun) {
     let _ = use_memo(run.clone(), |run| RUN_TEXT.set(run.get().script().to_string()));
 }
 
 /// Shows the card if the program panics from now on.
-pub fn set() {
+pub(crate) fn set() {
     // Otherwise Yew sets its own hook.
     yew::set_custom_panic_hook(Box::new(|info| {
         let what = info.to_string();

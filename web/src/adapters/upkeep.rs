@@ -15,7 +15,7 @@ const SILENT_VENDORS: [&str; 2] = ["Google Inc.", "Apple Computer, Inc."];
 
 /// Imports the documents of earlier releases once the component is on screen.
 #[hook]
-pub fn use_import(dispatch: &Dispatch) {
+pub(crate) fn use_import(dispatch: &Dispatch) {
     let dispatch = dispatch.clone();
     use_effect_with((), move |()| {
         Timeout::new(0, move || dispatch.workspace().import_documents()).forget();
@@ -24,7 +24,7 @@ pub fn use_import(dispatch: &Dispatch) {
 
 /// Asks the browser not to clear its storage, when this page first has a document in it.
 #[hook]
-pub fn use_persistence(session: &Session, dispatch: &Dispatch) {
+pub(crate) fn use_persistence(session: &Session, dispatch: &Dispatch) {
     let has_asked = use_mut_ref(|| false);
     let has_document = {
         let workspace = dispatch.workspace();

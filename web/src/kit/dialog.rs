@@ -9,7 +9,7 @@ use super::tag;
 
 /// The props of [`Dialog`].
 #[derive(Clone, PartialEq, Properties)]
-pub struct DialogProps {
+pub(crate) struct DialogProps {
     /// Its id.
     pub id: &'static str,
     /// Its title.
@@ -22,7 +22,7 @@ pub struct DialogProps {
 
 /// A modal dialog. The browser keeps the keyboard focus in it, and restores the focus afterwards.
 #[component]
-pub fn Dialog(props: &DialogProps) -> Html {
+pub(crate) fn Dialog(props: &DialogProps) -> Html {
     let DialogProps { id, title, on_close, children } = props;
     let node = use_node_ref();
     use_effect_with(node.clone(), |node| {
@@ -45,14 +45,14 @@ pub fn Dialog(props: &DialogProps) -> Html {
 }
 
 /// Closes a dialog at once. Its `on_close` follows.
-pub fn close(id: &str) {
+pub(crate) fn close(id: &str) {
     if let Some(dialog) = document().get_element_by_id(id) {
         dialog.unchecked_into::<HtmlDialogElement>().close();
     }
 }
 
 /// Moves the keyboard focus to an element.
-pub fn focus(id: &str) {
+pub(crate) fn focus(id: &str) {
     let element = document().get_element_by_id(id).and_then(|it| it.dyn_into::<HtmlElement>().ok());
     if let Some(element) = element {
         // If the element cannot have the focus, the focus stays where it is.

@@ -9,7 +9,7 @@ use super::prelude::*;
 use super::tag;
 
 /// A handler for submitted forms. It keeps the browser from sending the form.
-pub fn on_submit(then: impl Fn() + 'static) -> Callback<SubmitEvent> {
+pub(crate) fn on_submit(then: impl Fn() + 'static) -> Callback<SubmitEvent> {
     Callback::from(move |event: SubmitEvent| {
         event.prevent_default();
         then();
@@ -18,7 +18,7 @@ pub fn on_submit(then: impl Fn() + 'static) -> Callback<SubmitEvent> {
 
 /// Submits the form of a clicked submit button; Enter in a field clicks it, too. In a sandboxed iframe
 /// without `allow-forms`, browsers do not fire `submit` themselves.
-pub fn submit_on_click(click: &Event) -> Option<bool> {
+pub(crate) fn submit_on_click(click: &Event) -> Option<bool> {
     if click.default_prevented() {
         return None;
     }
@@ -32,18 +32,18 @@ pub fn submit_on_click(click: &Event) -> Option<bool> {
 }
 
 /// Whether the target of an event is inside an element that matches the selector.
-pub fn is_within(event: &Event, selector: &str) -> bool {
+pub(crate) fn is_within(event: &Event, selector: &str) -> bool {
     event.target_dyn_into::<Element>().and_then(|it| it.closest(selector).ok()?).is_some()
 }
 
 /// Whether a key was pressed in a field or a dialog, where the page's shortcuts do not apply.
-pub fn keeps_all_keys(event: &Event) -> bool {
+pub(crate) fn keeps_all_keys(event: &Event) -> bool {
     is_within(event, "input, textarea, select, [contenteditable], dialog")
 }
 
 /// A key handler for the text area of a value: Enter submits it, and Shift+Enter starts a line. The
 /// area needs `enterkeyhint`, so that `web/assets/enter.js` handles brackets and phones.
-pub fn on_enter(then: impl Fn() + 'static) -> Callback<KeyboardEvent> {
+pub(crate) fn on_enter(then: impl Fn() + 'static) -> Callback<KeyboardEvent> {
     Callback::from(move |key: KeyboardEvent| {
         if key.key() == "Enter" && !key.shift_key() && !key.is_composing() {
             key.prevent_default();
@@ -53,7 +53,7 @@ pub fn on_enter(then: impl Fn() + 'static) -> Callback<KeyboardEvent> {
 }
 
 /// The text of the input, select or text area that has changed.
-pub fn typed(event: &Event) -> String {
+pub(crate) fn typed(event: &Event) -> String {
     use wasm_bindgen::JsCast;
     let Some(target) = event.target() else { return String::new() };
     if let Some(input) = target.dyn_ref::<HtmlInputElement>() {
@@ -68,18 +68,18 @@ pub fn typed(event: &Event) -> String {
 }
 
 /// A handler that passes on the typed text.
-pub fn on_type(then: impl Fn(String) + 'static) -> Callback<InputEvent> {
+pub(crate) fn on_type(then: impl Fn(String) + 'static) -> Callback<InputEvent> {
     Callback::from(move |event: InputEvent| then(typed(&event)))
 }
 
 /// A handler that passes on the chosen value.
-pub fn on_choose(then: impl Fn(String) + 'static) -> Callback<Event> {
+pub(crate) fn on_choose(then: impl Fn(String) + 'static) -> Callback<Event> {
     Callback::from(move |event: Event| then(typed(&event)))
 }
 
 /// A control with its label, error and hint. The control must name `ID-more` in `aria-describedby`.
 #[derive(Default)]
-pub struct Field<'a> {
+pub(crate) struct Field<'a> {
     /// The id of the control.
     pub id: &'a str,
     /// Its label.
@@ -94,7 +94,7 @@ pub struct Field<'a> {
 
 impl Field<'_> {
     /// The label, the control, and below them error and hint.
-    pub fn around(self, control: Html) -> Html {
+    pub(crate) fn around(self, control: Html) -> Html {
         let Field { id, label, error, hint, class } = self;
         html! {
             <div key={id.to_string()} class={classes!("entry", class, error.is_some().then_some("is-wrong"))}>
@@ -115,7 +115,7 @@ impl Field<'_> {
 
 /// The props of [`Choice`].
 #[derive(Clone, PartialEq, Properties)]
-pub struct ChoiceProps {
+pub(crate) struct ChoiceProps {
     /// Its id. The field around it has error and hint under `ID-more`.
     pub id: AttrValue,
     /// Its label, if there is no field around it.
@@ -131,7 +131,7 @@ pub struct ChoiceProps {
 
 /// A list to choose from. It always shows the current value, even if a choice was refused.
 #[component]
-pub fn Choice(props: &ChoiceProps) -> Html {
+pub(crate) fn Choice(props: &ChoiceProps) -> Html {
     let ChoiceProps { id, label, of, now, on_choose: chosen } = props;
     let (node, onchange) = use_select(now.clone(), chosen.clone());
     let more = label.is_none().then(|| format!("{id}-more"));
@@ -146,7 +146,7 @@ pub fn Choice(props: &ChoiceProps) -> Html {
 
 /// Keeps a `<select>` at a value. Once the user has chosen, browsers ignore `selected` attributes.
 #[hook]
-pub fn use_select(now: String, chosen: Callback<String>) -> (NodeRef, Callback<Event>) {
+pub(crate) fn use_select(now: String, chosen: Callback<String>) -> (NodeRef, Callback<Event>) {
     let node = use_node_ref();
     let show = {
         let node = node.clone();
@@ -166,7 +166,7 @@ pub fn use_select(now: String, chosen: Callback<String>) -> (NodeRef, Callback<E
 
 /// The props of [`NumberChoice`].
 #[derive(PartialEq, Properties)]
-pub struct NumberChoiceProps {
+pub(crate) struct NumberChoiceProps {
     /// Its visible label.
     pub label: AttrValue,
     /// What the label stands for.
@@ -188,7 +188,7 @@ pub struct NumberChoiceProps {
 
 /// A list of the numbers from 1.
 #[component]
-pub fn NumberChoice(props: &NumberChoiceProps) -> Html {
+pub(crate) fn NumberChoice(props: &NumberChoiceProps) -> Html {
     let NumberChoiceProps { label, about, now, most, is_costly, obstacle, .. } = props;
     let (pending, is_key_down) = (use_state_eq(|| None::<String>), use_mut_ref(|| false));
     let now_text = now.to_string();
@@ -241,7 +241,7 @@ pub fn NumberChoice(props: &NumberChoiceProps) -> Html {
 }
 
 /// An on/off switch. Unlike a checkbox, it keeps its state if a change is rejected.
-pub fn switch(label: &'static str, on: bool, on_change: Callback<bool>) -> Html {
+pub(crate) fn switch(label: &'static str, on: bool, on_change: Callback<bool>) -> Html {
     html! {
         <button type="button" class="switch" role="switch" aria-checked={on.to_string()}
             onclick={on_change.reform(move |_: MouseEvent| !on)}>{ label }</button>

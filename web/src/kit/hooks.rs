@@ -8,20 +8,21 @@ use gloo_utils::{document, window};
 use js_sys::Array;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
-use web_sys::{Element, Event, HtmlElement, ResizeObserver};
-use web_sys::{IntersectionObserver, IntersectionObserverEntry};
-use web_sys::{ScrollIntoViewOptions, ScrollLogicalPosition};
+use web_sys::{
+    Element, Event, HtmlElement, IntersectionObserver, IntersectionObserverEntry, ResizeObserver,
+    ScrollIntoViewOptions, ScrollLogicalPosition,
+};
 
 use super::prelude::*;
 
 /// Matches if the person prefers reduced motion.
-pub const REDUCED_MOTION: &str = "(prefers-reduced-motion: reduce)";
+pub(crate) const REDUCED_MOTION: &str = "(prefers-reduced-motion: reduce)";
 /// Matches if the window has room for three columns, as in `shell.css`.
-pub const WIDE: &str = "(width >= 64rem) and (height >= 28rem)";
+pub(crate) const WIDE: &str = "(width >= 64rem) and (height >= 28rem)";
 
 /// Handles an event of the window while the component is mounted. The handler may prevent the
 /// default.
-pub fn use_window_event(
+pub(crate) fn use_window_event(
     kind: &'static str,
     then: impl Fn(&Event) + 'static,
 ) -> impl Hook<Output = ()> {
@@ -45,13 +46,13 @@ fn use_listener(kind: &'static str, then: Rc<dyn Fn(&Event)>) {
 }
 
 /// Whether a media query holds now.
-pub fn media_matches(query: &str) -> bool {
+pub(crate) fn media_matches(query: &str) -> bool {
     window().match_media(query).ok().flatten().is_some_and(|list| list.matches())
 }
 
 /// Whether it holds, as of the last change that the browser has reported.
 #[hook]
-pub fn use_media(query: &'static str) -> bool {
+pub(crate) fn use_media(query: &'static str) -> bool {
     let holds = use_state_eq(|| media_matches(query));
     let set = holds.setter();
     // Renewed with each result, because a list that has missed a change also misses its reversal.
@@ -70,7 +71,7 @@ pub fn use_media(query: &'static str) -> bool {
 
 /// The size of an element, in pixels; zero until it is on the page.
 #[hook]
-pub fn use_size(node: &NodeRef) -> (f64, f64) {
+pub(crate) fn use_size(node: &NodeRef) -> (f64, f64) {
     let size = use_state_eq(|| (0.0, 0.0));
     let set = size.setter();
     use_effect_with(node.clone(), move |node| {
@@ -101,7 +102,7 @@ pub fn use_size(node: &NodeRef) -> (f64, f64) {
 
 /// Whether an element is in view, or else the whole page, wherever the pages around it are scrolled to.
 #[hook]
-pub fn use_intersection(node: Option<NodeRef>) -> bool {
+pub(crate) fn use_intersection(node: Option<NodeRef>) -> bool {
     let seen = use_state_eq(|| node.is_none());
     let set = seen.setter();
     use_effect_with((), move |()| {
@@ -131,7 +132,10 @@ const STAYS: u32 = 700;
 /// Lines of text that change faster than anybody reads: while they do, the next ones wait until
 /// those that are shown can have been read. Still frames stay long enough by themselves.
 #[hook]
-pub fn use_readable<T: Clone + PartialEq + 'static>(lines: Vec<T>, is_moving: bool) -> Vec<T> {
+pub(crate) fn use_readable<T: Clone + PartialEq + 'static>(
+    lines: Vec<T>,
+    is_moving: bool,
+) -> Vec<T> {
     let is_still = use_media(REDUCED_MOTION);
     let shown = use_mut_ref(|| lines.clone());
     let is_read = use_mut_ref(|| true);
@@ -151,17 +155,17 @@ pub fn use_readable<T: Clone + PartialEq + 'static>(lines: Vec<T>, is_moving: bo
 }
 
 /// The first element that matches a selector.
-pub fn find(selector: &str) -> Option<Element> {
+pub(crate) fn find(selector: &str) -> Option<Element> {
     document().query_selector(selector).ok().flatten()
 }
 
 /// Moves the keyboard focus to the first element that matches a selector. False if there is none.
-pub fn focus_first(selector: &str) -> bool {
+pub(crate) fn focus_first(selector: &str) -> bool {
     find(selector).is_some_and(|it| it.unchecked_into::<HtmlElement>().focus().is_ok())
 }
 
 /// Scrolls the first element that matches a selector into view, by as little as possible.
-pub fn reveal(selector: &str) {
+pub(crate) fn reveal(selector: &str) {
     if let Some(element) = find(selector) {
         let options = ScrollIntoViewOptions::new();
         options.set_block(ScrollLogicalPosition::Nearest);

@@ -4,8 +4,7 @@ use yew::prelude::*;
 
 /// An outline icon.
 #[derive(Clone, Copy)]
-#[expect(missing_docs, reason = "the names say it")]
-pub enum Icon {
+pub(crate) enum Icon {
     Undo,
     Redo,
     Enlarge,
@@ -19,7 +18,7 @@ pub enum Icon {
 
 impl Icon {
     /// The icon. Its button needs a label.
-    pub fn html(self) -> Html {
+    pub(crate) fn html(self) -> Html {
         let d = match self {
             Icon::Undo => "M5.5 2.5 2 6l3.5 3.5M2 6h8a3.75 3.75 0 0 1 0 7.5H7",
             Icon::Redo => "M10.5 2.5 14 6l-3.5 3.5M14 6H6a3.75 3.75 0 0 0 0 7.5h3",

@@ -4,7 +4,7 @@ use super::prelude::*;
 
 /// A pane whose body has this class. An empty footer takes no room.
 #[inline(never)]
-pub fn pane(class: &'static str, body: Html, footer: Html) -> Html {
+pub(crate) fn pane(class: &'static str, body: Html, footer: Html) -> Html {
     html! {
         <div class="pane">
             <div class={classes!("pane-body", class)}>{ body }</div>
@@ -14,27 +14,27 @@ pub fn pane(class: &'static str, body: Html, footer: Html) -> Html {
 }
 
 /// Scrolls a text back to its heading. At high zoom it is the document that has scrolled.
-pub fn rewind(text: &NodeRef) {
+pub(crate) fn rewind(text: &NodeRef) {
     let body =
         text.cast::<web_sys::Element>().and_then(|it| it.query_selector(".pane-body").ok()?);
     std::iter::successors(body, |it| it.parent_element()).for_each(|it| it.set_scroll_top(0));
 }
 
 /// Scrolls an element to the top of its pane, or as near as the pane allows.
-pub fn reveal_start(element: &web_sys::Element) {
+pub(crate) fn reveal_start(element: &web_sys::Element) {
     let Ok(Some(body)) = element.closest(".pane-body") else { return };
     let below = element.get_bounding_client_rect().top() - body.get_bounding_client_rect().top();
     body.set_scroll_top(body.scroll_top() + below as i32);
 }
 
 /// How far an element reaches below the visible part of its pane, in pixels.
-pub fn hidden_below(element: &web_sys::Element) -> f64 {
+pub(crate) fn hidden_below(element: &web_sys::Element) -> f64 {
     let Ok(Some(body)) = element.closest(".pane-body") else { return 0.0 };
     element.get_bounding_client_rect().bottom() - body.get_bounding_client_rect().bottom()
 }
 
 /// Scrolls toward the end of an element, but never past a line that could not be read yet.
-pub fn page_down_to(element: &web_sys::Element) {
+pub(crate) fn page_down_to(element: &web_sys::Element) {
     /// The line at the edge, which may be cut; in pixels.
     const LAST_LINE: i32 = 24;
     /// The space that is left below the end.
@@ -47,7 +47,7 @@ pub fn page_down_to(element: &web_sys::Element) {
 }
 
 /// Scrolls an element's pane down to its end. `scrollIntoView` would also move an embed's host page.
-pub fn reveal_end(element: &web_sys::Element) {
+pub(crate) fn reveal_end(element: &web_sys::Element) {
     /// Clears the shadow at the edge of the pane; in pixels.
     const MARGIN: i32 = 16;
     let Ok(Some(body)) = element.closest(".pane-body") else { return };
@@ -58,7 +58,7 @@ pub fn reveal_end(element: &web_sys::Element) {
 }
 
 /// Scrolls an element into its pane from either side, clear of a sticky head.
-pub fn reveal(element: &web_sys::Element) {
+pub(crate) fn reveal(element: &web_sys::Element) {
     /// In pixels.
     const HEAD: f64 = 48.0;
     reveal_end(element);

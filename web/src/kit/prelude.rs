@@ -11,7 +11,7 @@ use std::ops::Deref;
 use std::rc::Rc;
 
 use yew::html::ImplicitClone;
-pub use yew::prelude::*;
+pub(crate) use yew::prelude::*;
 
 /// A value whose type only the caller of a hook knows.
 struct Erased {
@@ -38,31 +38,31 @@ impl PartialEq for Erased {
 }
 
 /// Like [`yew::UseStateHandle`].
-pub struct UseStateHandle<T>(yew::UseStateHandle<Erased>, PhantomData<T>);
+pub(crate) struct UseStateHandle<T>(yew::UseStateHandle<Erased>, PhantomData<T>);
 
 /// Like [`yew::UseStateSetter`].
-pub struct UseStateSetter<T>(yew::UseStateSetter<Erased>, PhantomData<T>);
+pub(crate) struct UseStateSetter<T>(yew::UseStateSetter<Erased>, PhantomData<T>);
 
 impl<T: PartialEq + 'static> UseStateHandle<T> {
     /// Replaces the value.
-    pub fn set(&self, value: T) {
+    pub(crate) fn set(&self, value: T) {
         self.0.set(Erased::new(value));
     }
 
     /// A handle that can only replace the value.
-    pub fn setter(&self) -> UseStateSetter<T> {
+    pub(crate) fn setter(&self) -> UseStateSetter<T> {
         UseStateSetter(self.0.setter(), PhantomData)
     }
 }
 
 impl<T: PartialEq + 'static> UseStateSetter<T> {
     /// Replaces the value.
-    pub fn set(&self, value: T) {
+    pub(crate) fn set(&self, value: T) {
         self.0.set(Erased::new(value));
     }
 
     /// A new callback that replaces the value.
-    pub fn to_callback(&self) -> Callback<T> {
+    pub(crate) fn to_callback(&self) -> Callback<T> {
         self.0.to_callback().reform(Erased::new)
     }
 }
@@ -103,7 +103,7 @@ impl<T> PartialEq for UseStateSetter<T> {
 
 /// Like [`yew::use_state_eq`].
 #[hook]
-pub fn use_state_eq<T, F>(init: F) -> UseStateHandle<T>
+pub(crate) fn use_state_eq<T, F>(init: F) -> UseStateHandle<T>
 where
     T: PartialEq + 'static,
     F: FnOnce() -> T,
@@ -114,7 +114,7 @@ where
 
 /// Like [`yew::use_mut_ref`].
 #[hook]
-pub fn use_mut_ref<T, F>(init: F) -> Rc<RefCell<T>>
+pub(crate) fn use_mut_ref<T, F>(init: F) -> Rc<RefCell<T>>
 where
     T: 'static,
     F: FnOnce() -> T,
@@ -127,7 +127,7 @@ type Compute<'a> = Box<dyn FnOnce(&Erased) -> Rc<dyn Any> + 'a>;
 
 /// Like [`yew::use_memo`].
 #[hook]
-pub fn use_memo<T, F, D>(deps: D, compute: F) -> Rc<T>
+pub(crate) fn use_memo<T, F, D>(deps: D, compute: F) -> Rc<T>
 where
     T: 'static,
     F: FnOnce(&D) -> T,
@@ -144,7 +144,7 @@ fn downcast<T: 'static>(stored: Rc<Rc<dyn Any>>) -> Rc<T> {
 type Cleanup = Box<dyn FnOnce()>;
 
 /// Like [`yew::use_effect_with`].
-pub fn use_effect_with<T: PartialEq + 'static, D: TearDown>(
+pub(crate) fn use_effect_with<T: PartialEq + 'static, D: TearDown>(
     deps: T,
     effect: impl FnOnce(&T) -> D + 'static,
 ) -> impl Hook<Output = ()> {

@@ -18,7 +18,7 @@ const STARTS: [&str; 4] = ["keydown", "beforeinput", "pointerdown", "pointerup"]
 const ENDS: [&str; 5] = ["keyup", "input", "change", "submit", "click"];
 
 /// Finishes deferred work before an input changes a control, and after its handlers have run.
-pub fn flush_on_input() {
+pub(crate) fn flush_on_input() {
     let phases =
         [(&STARTS[..], EventListenerPhase::Capture), (&ENDS[..], EventListenerPhase::Bubble)];
     for (kinds, phase) in phases {
@@ -36,7 +36,7 @@ fn on_event(event: &Event) {
 }
 
 /// Finishes all pending work before the next frame.
-pub fn flush_soon() {
+pub(crate) fn flush_soon() {
     // In a microtask, because a render can itself cause an event and must not be re-entered.
     spawn_local(async { flush() });
 }
@@ -49,6 +49,6 @@ fn precedes_change(event: &Event) -> bool {
 
 /// The first poll does all pending work. Awaiting the future would hang the page: until Yew's
 /// timer fires, two of them wake each other without end.
-pub fn flush() {
+pub(crate) fn flush() {
     let _ = pin!(yew::scheduler::flush()).poll(&mut Context::from_waker(Waker::noop()));
 }

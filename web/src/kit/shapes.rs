@@ -2,13 +2,12 @@
 
 use std::rc::Rc;
 
-use dynamo_scene::Item;
-use dynamo_scene::badges::{Origin, badge_of};
-use dynamo_scene::shape::{Shape, number};
+use dynamo_scene::shape::{Item, Shape, number};
+use dynamo_scene::words::badges::{Origin, badge_of};
 use yew::prelude::*;
 
 /// Renders shapes of which few change at a time. Each is a component, so Yew skips the others.
-pub fn elements(items: &[Rc<Item>]) -> Html {
+pub(crate) fn elements(items: &[Rc<Item>]) -> Html {
     let drawn = items.iter().map(|item| {
         html! { <Drawn key={item.id.as_str()} {item} /> }
     });
@@ -26,7 +25,7 @@ fn Drawn(props: &DrawnProps) -> Html {
 }
 
 /// Renders one shape.
-pub fn element(item: &Item) -> Html {
+pub(crate) fn element(item: &Item) -> Html {
     let class = wasm_bindgen::intern(&item.class).to_string();
     let key = item.id.clone();
     let opacity = item.opacity();

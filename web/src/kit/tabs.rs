@@ -6,7 +6,7 @@ use super::dialog::focus;
 
 /// Tabs that control the element with the ID `panel`. Each has an ID and a label, and `label` names
 /// the row for screen readers.
-pub fn tab_row(
+pub(crate) fn tab_row(
     label: &'static str,
     panel: &'static str,
     tabs: Vec<(String, &'static str)>,

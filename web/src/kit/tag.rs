@@ -5,7 +5,7 @@ use yew::html::IntoEventCallback;
 use yew::prelude::*;
 
 /// A button that submits no form.
-pub fn button(
+pub(crate) fn button(
     class: &'static str,
     name: impl Into<Html>,
     onclick: impl IntoEventCallback<MouseEvent>,
@@ -19,24 +19,24 @@ pub fn button(
 
 /// A paragraph of secondary text.
 #[inline(never)]
-pub fn hint(text: impl Into<Html>) -> Html {
+pub(crate) fn hint(text: impl Into<Html>) -> Html {
     html! { <p class="hint">{ text.into() }</p> }
 }
 
 /// Details that stay folded until they are asked for.
 #[inline(never)]
-pub fn fold(name: &'static str, details: Html) -> Html {
+pub(crate) fn fold(name: &'static str, details: Html) -> Html {
     html! { <details class="fold"><summary>{ name }</summary>{ details }</details> }
 }
 
 /// The heading of a section.
 #[inline(never)]
-pub fn heading(text: impl Into<Html>) -> Html {
+pub(crate) fn heading(text: impl Into<Html>) -> Html {
     html! { <h3>{ text.into() }</h3> }
 }
 
 /// What an author should look at before sharing.
-pub fn warnings(texts: &[String]) -> Html {
+pub(crate) fn warnings(texts: &[String]) -> Html {
     html! {
         if !texts.is_empty() {
             <ul class="plain work-warning is-list" aria-label="Warnings">{ for texts.iter().map(|text| html! { <li>{ text }</li> }) }</ul>
@@ -45,7 +45,7 @@ pub fn warnings(texts: &[String]) -> Html {
 }
 
 /// A text, with its parts in backquotes as code.
-pub fn with_code(text: &str) -> Html {
+pub(crate) fn with_code(text: &str) -> Html {
     let part = |(index, part): (usize, &str)| match index % 2 {
         0 => Html::from(part),
         _ => html! { <code>{ part }</code> },

@@ -1,7 +1,7 @@
 //! Texts, and texts that contain elements.
 
 use dynamo_core::Duration;
-pub use dynamo_session::words::text;
+pub(crate) use dynamo_session::words::text;
 use yew::prelude::*;
 
 /// The placeholder of an element in a text. No language uses this character.
@@ -9,7 +9,7 @@ const HOLE: char = '\u{E000}';
 const HOLES: [char; 3] = [HOLE, '\u{E001}', '\u{E002}'];
 
 /// A text that contains elements. `text` gets a placeholder for each of them.
-pub fn woven<const MANY: usize>(
+pub(crate) fn woven<const MANY: usize>(
     things: [Html; MANY],
     text: impl FnOnce([char; MANY]) -> String,
 ) -> Html {
@@ -36,17 +36,17 @@ fn weave(text: &str, mut things: Vec<Html>) -> Html {
 }
 
 /// A value, or the word for a deleted one.
-pub fn value(of: Option<&str>) -> String {
+pub(crate) fn value(of: Option<&str>) -> String {
     of.map_or_else(|| "(deleted)".to_string(), text)
 }
 
 /// A term and its description, for a `<dl>`.
-pub fn fact(term: &str, what: Html) -> Html {
+pub(crate) fn fact(term: &str, what: Html) -> Html {
     html! { <><dt>{ term.to_string() }</dt><dd>{ what }</dd></> }
 }
 
 /// Items with commas in between.
-pub fn list(items: Vec<Html>) -> Html {
+pub(crate) fn list(items: Vec<Html>) -> Html {
     items
         .into_iter()
         .enumerate()
@@ -55,7 +55,7 @@ pub fn list(items: Vec<Html>) -> Html {
 }
 
 /// A length of time as people say it: `8 ms`, `0.13 s`, `2 s`.
-pub fn length(of: Duration) -> String {
+pub(crate) fn length(of: Duration) -> String {
     match of.as_micros() {
         micros @ 0..100_000 => format!("{} ms", (micros + 500) / 1_000),
         micros => {

@@ -18,7 +18,7 @@ const TITLE: &str = "Continue earlier work?";
 const ADVICE: &str = "This device has work on this assignment. If it is not yours, start your own. Nothing is deleted.";
 
 /// The question, unless a gallery covers its lesson.
-pub fn question(dispatch: &Dispatch, session: &Session) -> Option<Rc<Question>> {
+pub(crate) fn question(dispatch: &Dispatch, session: &Session) -> Option<Rc<Question>> {
     if session.selection.tool.is_some_and(|tool| tool.is_full_width()) {
         return None;
     }
@@ -27,7 +27,7 @@ pub fn question(dispatch: &Dispatch, session: &Session) -> Option<Rc<Question>> 
 
 /// The same, which goes when another embed of the lesson gets the answer.
 #[hook]
-pub fn use_question(session: &Session, dispatch: &Dispatch) -> Option<Rc<Question>> {
+pub(crate) fn use_question(session: &Session, dispatch: &Dispatch) -> Option<Rc<Question>> {
     let dispatch = dispatch.clone();
     let question = question(&dispatch, session);
     let is_asking = question.is_some();
@@ -41,7 +41,7 @@ pub fn use_question(session: &Session, dispatch: &Dispatch) -> Option<Rc<Questio
 
 /// The props of [`EarlierWork`].
 #[derive(PartialEq, Properties)]
-pub struct EarlierWorkProps {
+pub(crate) struct EarlierWorkProps {
     /// The lesson and its attempts.
     pub question: Rc<Question>,
     /// Whether there is a playground to leave for.
@@ -51,7 +51,7 @@ pub struct EarlierWorkProps {
 
 /// The latest attempt and the way to start another, and below them all earlier attempts.
 #[component]
-pub fn EarlierWork(EarlierWorkProps { question, can_leave }: &EarlierWorkProps) -> Html {
+pub(crate) fn EarlierWork(EarlierWorkProps { question, can_leave }: &EarlierWorkProps) -> Html {
     let dispatch = &use_dispatch();
     let Question { study, attempts } = &**question;
     let Some((latest, earlier)) = attempts.split_first() else { return Html::default() };

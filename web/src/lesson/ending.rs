@@ -22,7 +22,7 @@ use crate::state::store::Dispatch;
 use crate::state::surface::Surface;
 
 /// The text and its buttons. Without `credit`, nothing mentions points.
-pub fn ending(
+pub(crate) fn ending(
     dispatch: &Dispatch,
     study: &Study,
     results: &Results,

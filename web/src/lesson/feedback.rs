@@ -6,7 +6,8 @@ use dynamo_lessons::{Block, Lesson};
 use dynamo_session::course::study::Reader;
 use dynamo_session::session::{Action, Session};
 use dynamo_session::trace::shared::SharedRun;
-use dynamo_sim::{Moment, Place, Tree};
+use dynamo_sim::Moment;
+use dynamo_sim::history::{Place, Tree};
 
 use super::text::Text;
 use crate::kit::prelude::*;
@@ -14,7 +15,7 @@ use crate::kit::tag;
 use crate::state::store::Dispatch;
 
 /// Why the attempt so far falls short, once the result of the last action is visible.
-pub fn feedback(session: &Session, dispatch: &Dispatch) -> Html {
+pub(crate) fn feedback(session: &Session, dispatch: &Dispatch) -> Html {
     let Session { document, player, .. } = session;
     let Some(study) = document.study() else { return html! {} };
     let is_due = player.stop().is_none() && (!player.is_playing() || session.is_live());

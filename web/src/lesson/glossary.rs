@@ -11,7 +11,7 @@ use crate::words::SEE_AN_EXAMPLE;
 
 /// All terms.
 #[component]
-pub fn Glossary() -> Html {
+pub(crate) fn Glossary() -> Html {
     let dispatch = use_dispatch();
     let terms = use_memo((), |()| dynamo_lessons::glossary().unwrap_or_default());
     let see = |index: usize| {

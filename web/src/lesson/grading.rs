@@ -209,7 +209,7 @@ fn interaction(task: &Task, results: &Results) -> JsValue {
 
 /// Restores the student's progress from the host, and reports each change of it.
 #[hook]
-pub fn use_grading(session: &Session) -> Credit {
+pub(crate) fn use_grading(session: &Session) -> Credit {
     let (shared, dispatch, render) =
         (use_mut_ref(Grade::default), use_dispatch(), use_force_update());
     use_messages({

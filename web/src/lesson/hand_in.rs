@@ -14,7 +14,7 @@ use crate::state::store::{Dispatch, use_dispatch};
 use crate::words::SAVE_AS_A_FILE;
 
 /// The label of the button, and the title of the dialog.
-pub const HAND_IN: &str = "Hand in";
+pub(crate) const HAND_IN: &str = "Hand in";
 /// The ID of the field for the student's name.
 const NAME: &str = "student-name";
 const ABOUT: &str =
@@ -25,7 +25,7 @@ const NOT_COPIED: &str =
 
 /// The props of [`HandInDialog`].
 #[derive(PartialEq, Properties)]
-pub struct HandInProps {
+pub(crate) struct HandInProps {
     /// The lesson or practice set.
     pub study: Study,
     /// Called when the dialog closes.
@@ -42,7 +42,7 @@ enum Outcome {
 
 /// The student's name, the text, and the buttons that copy and save it.
 #[component]
-pub fn HandInDialog(HandInProps { study, on_close }: &HandInProps) -> Html {
+pub(crate) fn HandInDialog(HandInProps { study, on_close }: &HandInProps) -> Html {
     let dispatch = use_dispatch();
     let name = use_state_eq(|| dispatch.workspace().homework.name());
     let outcome = use_state_eq(|| Outcome::Nothing);

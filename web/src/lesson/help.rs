@@ -16,7 +16,12 @@ use crate::state::store::Dispatch;
 
 /// The button for the next tip, and after the last one for the solution. Without `results`, it names
 /// no cost.
-pub fn offer(dispatch: &Dispatch, step: &Step, study: &Study, results: Option<&Results>) -> Html {
+pub(crate) fn offer(
+    dispatch: &Dispatch,
+    step: &Step,
+    study: &Study,
+    results: Option<&Results>,
+) -> Html {
     let is_tip = study.hints < step.hints.len();
     let (name, request) = match is_tip {
         true => ("Give me a tip", Reader::AsksForHint),
@@ -29,7 +34,7 @@ pub fn offer(dispatch: &Dispatch, step: &Step, study: &Study, results: Option<&R
 }
 
 /// The way to that button in a low panel, where it may be out of view. It costs nothing.
-pub fn pointer() -> Html {
+pub(crate) fn pointer() -> Html {
     let show = Callback::from(|_: MouseEvent| _ = focus_first(".lesson-help"));
     tag::button("button lesson-to-help", "Need help?", show)
 }

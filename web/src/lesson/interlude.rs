@@ -10,7 +10,7 @@ use yew::prelude::*;
 const SHORT: usize = 4;
 
 /// The captions of some steps. Each tells a result, so from `unplayed` on only the labels show.
-pub fn captions(study: &Study, steps: Range<usize>, unplayed: usize) -> Html {
+pub(crate) fn captions(study: &Study, steps: Range<usize>, unplayed: usize) -> Html {
     let item = |index: usize| {
         let step = &study.lesson.steps[index];
         let caption = step.text.iter().find_map(|block| match block {

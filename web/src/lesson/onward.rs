@@ -11,10 +11,10 @@ use yew::prelude::*;
 
 use crate::platform::{progress, random};
 use crate::state::store::Dispatch;
-pub use link::Link;
+pub(crate) use link::Link;
 
 /// The title of a chapter or a lesson.
-pub fn title(next: &Next) -> String {
+pub(crate) fn title(next: &Next) -> String {
     match next {
         Next::Chapter(chapter) => {
             format!("Chapter {}, {}", chapter.number(), chapter.row().heading)
@@ -24,7 +24,7 @@ pub fn title(next: &Next) -> String {
 }
 
 /// Opens it. A chapter that was left half way continues there.
-pub fn open(dispatch: &Dispatch, next: Next) -> Callback<MouseEvent> {
+pub(crate) fn open(dispatch: &Dispatch, next: Next) -> Callback<MouseEvent> {
     let dispatch = dispatch.clone();
     Callback::from(move |_| {
         dispatch.dispatch(match &next {
@@ -46,7 +46,7 @@ pub fn open(dispatch: &Dispatch, next: Next) -> Callback<MouseEvent> {
 }
 
 /// A link to the problems of a set. Like a lesson, a set that was left half done continues there.
-pub fn link_to_practice(dispatch: &Dispatch, set: Set) -> Link {
+pub(crate) fn link_to_practice(dispatch: &Dispatch, set: Set) -> Link {
     let dispatch = dispatch.clone();
     let on_open = Callback::from(move |_| {
         let unfinished = dispatch.workspace().homework.unfinished_practice(Some(set));
@@ -59,18 +59,18 @@ pub fn link_to_practice(dispatch: &Dispatch, set: Set) -> Link {
 }
 
 /// Opens new problems of a set, as the reader's own practice.
-pub fn open_new_problems(dispatch: &Dispatch, set: Set) {
+pub(crate) fn open_new_problems(dispatch: &Dispatch, set: Set) {
     dispatch.change(&|workspace, session| workspace.homework.practise(session, new_problems(set)));
 }
 
 /// The same as a click handler.
-pub fn practise(dispatch: &Dispatch, set: Set) -> Callback<MouseEvent> {
+pub(crate) fn practise(dispatch: &Dispatch, set: Set) -> Callback<MouseEvent> {
     let dispatch = dispatch.clone();
     Callback::from(move |_| open_new_problems(&dispatch, set))
 }
 
 /// Opens new problems of the open set.
-pub fn practise_again(dispatch: &Dispatch, set: Set) -> Callback<MouseEvent> {
+pub(crate) fn practise_again(dispatch: &Dispatch, set: Set) -> Callback<MouseEvent> {
     let dispatch = dispatch.clone();
     Callback::from(move |_| {
         dispatch.change(&|workspace, session| {

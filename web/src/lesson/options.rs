@@ -11,7 +11,7 @@ use crate::state::store::use_dispatch;
 
 /// The props of [`Options`].
 #[derive(Clone, PartialEq, Properties)]
-pub struct OptionsProps {
+pub(crate) struct OptionsProps {
     pub options: Vec<Answer>,
     /// The submitted options: `None` while it is open, and empty if the answer was revealed before a choice.
     pub submitted: Option<Vec<usize>>,
@@ -58,7 +58,7 @@ fn toggled(ticked: &[usize], option: usize) -> Vec<usize> {
 
 /// One click answers a prediction with one right option. Otherwise, all right options are needed.
 #[component]
-pub fn Options(props: &OptionsProps) -> Html {
+pub(crate) fn Options(props: &OptionsProps) -> Html {
     let OptionsProps {
         options,
         submitted,

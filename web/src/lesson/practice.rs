@@ -11,14 +11,14 @@ use crate::state::store::{Dispatch, use_dispatch};
 
 /// The props of [`PracticeForm`].
 #[derive(PartialEq, Properties)]
-pub struct PracticeFormProps {
+pub(crate) struct PracticeFormProps {
     /// Opens the Share dialog.
     pub on_share: Callback<()>,
 }
 
 /// The counts, and buttons to solve or to assign the set.
 #[component]
-pub fn PracticeForm(props: &PracticeFormProps) -> Html {
+pub(crate) fn PracticeForm(props: &PracticeFormProps) -> Html {
     let (dispatch, set) = (use_dispatch(), use_state_eq(Set::default));
     let row = |&kind: &Kind| {
         let (set, now) = (set.clone(), set.count(kind));
@@ -75,6 +75,5 @@ fn question(kind: Kind) -> &'static str {
         Kind::Clocks => "Does one version descend from the other?",
         Kind::Quorum => "Which strict and sloppy requests succeed?",
         Kind::History => "Which values remain after five puts?",
-        _ => "",
     }
 }

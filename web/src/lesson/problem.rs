@@ -1,7 +1,7 @@
 //! A practice problem: its statement and form, and after submission its result.
 
 mod draft;
-pub mod figure;
+pub(crate) mod figure;
 
 use std::rc::Rc;
 
@@ -20,7 +20,7 @@ use crate::parts::reading::MoreBelow;
 use crate::state::store::use_dispatch;
 
 /// The statement with its figure, on paper and below a result.
-pub fn statement(problem: &Problem) -> Html {
+pub(crate) fn statement(problem: &Problem) -> Html {
     html! {
         <div class="problem-statement">
             <Text blocks={problem.statement_blocks()} />
@@ -31,7 +31,7 @@ pub fn statement(problem: &Problem) -> Html {
 
 /// The props of [`ProblemForm`].
 #[derive(PartialEq, Properties)]
-pub struct ProblemFormProps {
+pub(crate) struct ProblemFormProps {
     /// The set.
     pub practice: Rc<Practice>,
     /// The problem's step, from 0.
@@ -48,7 +48,7 @@ pub struct ProblemFormProps {
 
 /// The statement, and a control for each part of the answer. The ring is on the stage.
 #[component]
-pub fn ProblemForm(props: &ProblemFormProps) -> Html {
+pub(crate) fn ProblemForm(props: &ProblemFormProps) -> Html {
     let (_, problem) = &props.practice.problems[props.step];
     let dispatch = use_dispatch();
     let render = use_force_update();
@@ -174,7 +174,7 @@ fn control(part: &Part, index: usize, response: &str, set: Callback<String>) -> 
 }
 
 /// The verdict, the right answer beside the student's, and the explanation.
-pub fn result(problem: &Problem, response: &str, is_right: bool, points: Html) -> Html {
+pub(crate) fn result(problem: &Problem, response: &str, is_right: bool, points: Html) -> Html {
     // Stored results may lack the response.
     let given: Vec<&str> = response.split_terminator(SEPARATOR).collect();
     let rows = problem.parts.iter().enumerate().map(|(index, part)| {

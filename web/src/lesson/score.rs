@@ -11,7 +11,7 @@ use crate::kit::prelude::*;
 
 /// Who receives the score of a lesson.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Credit {
+pub(crate) enum Credit {
     /// Only the student, as far as the page knows.
     Private,
     /// A learning platform.
@@ -23,7 +23,7 @@ pub enum Credit {
 }
 
 /// Where a score stays that no platform records.
-pub fn keeping_sentence(keeping: Keeping, is_embed: bool) -> &'static str {
+pub(crate) fn keeping_sentence(keeping: Keeping, is_embed: bool) -> &'static str {
     match keeping {
         // A student may take an embed in a course for a graded activity.
         Keeping::Device if is_embed => {
@@ -37,7 +37,7 @@ pub fn keeping_sentence(keeping: Keeping, is_embed: bool) -> &'static str {
 }
 
 /// What the step's exercise or problem is worth, or what it has earned.
-pub fn points(study: &Study, results: &Results) -> Html {
+pub(crate) fn points(study: &Study, results: &Results) -> Html {
     let Some(task) = study.tasks.iter().find(|it| it.number == study.step + 1) else {
         return html! {};
     };
@@ -66,7 +66,7 @@ pub fn points(study: &Study, results: &Results) -> Html {
 }
 
 /// What the next tip costs, or the solution after the last tip. `None` if it is free.
-pub fn help_cost(study: &Study, results: &Results, is_tip: bool) -> Option<String> {
+pub(crate) fn help_cost(study: &Study, results: &Results, is_tip: bool) -> Option<String> {
     let (task, mut after) = (study.step + 1, results.clone());
     match is_tip {
         true => after.note_hints(task, study.hints + 1),
@@ -97,7 +97,7 @@ fn rules(study: &Study) -> String {
 }
 
 /// The score, the points of each task, and the rule. `hand_in` follows them.
-pub fn summary(
+pub(crate) fn summary(
     study: &Study,
     results: &Results,
     credit: Credit,

@@ -17,7 +17,7 @@ use crate::state::store::{Dispatch, use_dispatch};
 const GRADED: &str = "This task is graded. Exit to do it.";
 
 /// The slide of a lesson that is being presented.
-pub fn presented(session: &Session, dispatch: &Dispatch) -> Option<Html> {
+pub(crate) fn presented(session: &Session, dispatch: &Dispatch) -> Option<Html> {
     let (slide, study) = (session.slide()?, session.document.study()?);
     let title = study.lesson.title.clone();
     let is_wide = session.deck().is_some_and(|deck| deck.is_text_only());
@@ -65,13 +65,13 @@ fn withheld(deck: &Deck<'_>, dispatch: &Dispatch) -> Html {
 }
 
 /// The number of the slide, and its branch.
-pub fn position(session: &Session) -> String {
+pub(crate) fn position(session: &Session) -> String {
     let branch = session.presentation.branch().map(|name| format!("Branch “{name}”"));
     Vec::from_iter(branch.into_iter().chain(session.slide_number())).join(" · ")
 }
 
 /// The parts of a solution, in order.
-pub fn solution(slide: &Slide) -> Html {
+pub(crate) fn solution(slide: &Slide) -> Html {
     html! {
         if !slide.solution.is_empty() {
             <div class="solution"><b>{ "Solution" }</b><ol>{ for slide.solution.iter().map(|it| html! { <li>{ it }</li> }) }</ol></div>

@@ -26,7 +26,7 @@ use crate::state::surface::Surface;
 
 /// The props of [`LessonStep`].
 #[derive(Clone, PartialEq, Properties)]
-pub struct StepProps {
+pub(crate) struct StepProps {
     /// The reader's progress in the lesson.
     pub study: Study,
     /// Whether the reader has put the text aside to play freely.
@@ -49,7 +49,7 @@ pub struct StepProps {
 
 /// The step beside the ring.
 #[component]
-pub fn LessonStep(props: &StepProps) -> Html {
+pub(crate) fn LessonStep(props: &StepProps) -> Html {
     let StepProps { study, results, .. } = props;
     let dispatch = &use_dispatch();
     use_noted_progress(study, results);
@@ -386,7 +386,7 @@ fn goal(dispatch: &Dispatch, step: &Step, study: &Study, controls: Html, offer: 
 }
 
 /// The text of a step and its first `tips`, without any control.
-pub fn task(step: &Step, tips: usize) -> Html {
+pub(crate) fn task(step: &Step, tips: usize) -> Html {
     let mut blocks = step.text.clone();
     for tip in step.hints.iter().take(tips) {
         blocks.push(Block::Quote(vec![Block::Paragraph(tip.clone())]));

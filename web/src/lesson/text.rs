@@ -3,8 +3,8 @@
 
 use dynamo_core::{ClientId, Key, NodeId, RequestId};
 use dynamo_lessons::{Block, Inline, Step, ViewBlock};
-use dynamo_scene::Pick;
 use dynamo_scene::letters::hue;
+use dynamo_scene::pick::Pick;
 use dynamo_scene::words::Names;
 use dynamo_session::session::{Select, Session};
 use dynamo_session::shown::written;
@@ -19,7 +19,7 @@ use crate::state::store::{Dispatch, use_dispatch};
 
 /// The props of [`Text`].
 #[derive(Clone, PartialEq, Properties)]
-pub struct TextProps {
+pub(crate) struct TextProps {
     /// The blocks.
     pub blocks: Vec<Block>,
     /// How the announcer treats them, if not like the text around them.
@@ -29,7 +29,7 @@ pub struct TextProps {
 
 /// Blocks of text.
 #[component]
-pub fn Text(props: &TextProps) -> Html {
+pub(crate) fn Text(props: &TextProps) -> Html {
     let dispatch = use_dispatch();
     // In an element of its own: Yew misplaces the elements around an empty list.
     html! { <div class="text-blocks" data-say={props.say}>{ for props.blocks.iter().map(|it| block(&dispatch, it)) }</div> }
@@ -77,7 +77,7 @@ fn table(dispatch: &Dispatch, rows: &[Vec<Vec<Inline>>]) -> Html {
 }
 
 /// A line of text.
-pub fn inlines(dispatch: &Dispatch, text: &[Inline]) -> Html {
+pub(crate) fn inlines(dispatch: &Dispatch, text: &[Inline]) -> Html {
     text.iter().map(|it| inline(dispatch, it)).collect()
 }
 

@@ -5,7 +5,8 @@ use std::rc::Rc;
 
 use dynamo_session::session::Session;
 use dynamo_session::shown::Shown;
-use dynamo_sim::{Command, EventId, Moment, Record, TraceEvent};
+use dynamo_sim::trace::{EventId, Record};
+use dynamo_sim::{Command, Moment, TraceEvent};
 use gloo_utils::{document, window};
 
 use super::header::FREE_PLAY;
@@ -29,7 +30,7 @@ fn title(session: &Session) -> String {
 
 /// Reports each render, but during playback only the ends of steps. Returns the hidden narration.
 #[hook]
-pub fn use_access(session: &Rc<Session>, shown: &Shown) -> Html {
+pub(crate) fn use_access(session: &Rc<Session>, shown: &Shown) -> Html {
     let player = &session.player;
     // The explanation of a problem does not wait for its replay.
     let is_practice = session.document.study().is_some_and(|it| it.practice.is_some());

@@ -2,7 +2,7 @@
 
 use dynamo_core::NodeId;
 use dynamo_lessons::Tab;
-use dynamo_scene::Pick;
+use dynamo_scene::pick::Pick;
 use dynamo_session::selection::panel::Panel;
 use dynamo_session::selection::why::Subject;
 use dynamo_session::session::{Action, Select, Session};
@@ -23,7 +23,7 @@ use crate::state::store::{Dispatch, use_dispatch};
 use crate::state::surface::Surface;
 
 /// The card, if it has a region. `size` is the room that it can take.
-pub fn card(
+pub(crate) fn card(
     session: &Session,
     shown: &Shown,
     regions: &Regions,
@@ -111,7 +111,7 @@ fn selected_node(shown: &Shown) -> Option<NodeId> {
 
 /// K crashes or restarts the selected node, wherever the focus is.
 #[hook]
-pub fn use_crash_key(dispatch: &Dispatch, shown: &Shown, surface: Surface) {
+pub(crate) fn use_crash_key(dispatch: &Dispatch, shown: &Shown, surface: Surface) {
     let command = selected_node(shown).filter(|_| surface.commands).and_then(|id| {
         let is_up = shown.in_turn().view.nodes.get(&id)?.is_up();
         Some(if is_up { Command::Crash(id) } else { Command::Restart(id) })

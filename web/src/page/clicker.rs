@@ -16,26 +16,26 @@ use crate::platform::presentation::{self, presenter};
 use crate::state::store::Dispatch;
 
 /// The controls on a slide, which keep Space for themselves.
-pub const EXERCISE_CONTROLS: &str = ".action-row, .lesson-feedback, .is-embed .merge";
+pub(crate) const EXERCISE_CONTROLS: &str = ".action-row, .lesson-feedback, .is-embed .merge";
 
 /// Whether the embed waits for the clicker instead of playing when its slide appears.
-pub fn is_on() -> bool {
+pub(crate) fn is_on() -> bool {
     parameter("clicker").is_some()
 }
 
 /// Whether the embed is a lesson in a deck, which has the layout of Present from the start.
-pub fn has_slides(session: &Session) -> bool {
+pub(crate) fn has_slides(session: &Session) -> bool {
     session.document.is_lesson() && presenter() == Presenter::Speaker
 }
 
 /// Whether a step would take a student past an open exercise, and so to its solution.
-pub fn skips_exercise(session: &Session, way: Way) -> bool {
+pub(crate) fn skips_exercise(session: &Session, way: Way) -> bool {
     way == Way::Forward && session.is_held_at_exercise(presenter())
 }
 
 /// Presents the open lesson for as long as the page is in the view for presenting.
 #[hook]
-pub fn use_lecture(session: &Session, dispatch: &Dispatch) {
+pub(crate) fn use_lecture(session: &Session, dispatch: &Dispatch) {
     let (is_on, dispatch) = (presentation::use_presenting(), dispatch.clone());
     let is_tour = session.chapter().is_some();
     use_effect_with((is_on, session.is_lecture(), session.handle()), move |_| {
@@ -71,7 +71,7 @@ fn step(dispatch: &Dispatch, way: Way) {
 
 /// Follows the deck's messages, and the clicker itself once a click has moved the focus here.
 #[hook]
-pub fn use_clicker(dispatch: &Dispatch) {
+pub(crate) fn use_clicker(dispatch: &Dispatch) {
     use_effect_with(dispatch.session().handle(), {
         let dispatch = dispatch.clone();
         move |_| show_slides(&dispatch)

@@ -20,7 +20,7 @@ use crate::panels::write::Write;
 use crate::state::store::Dispatch;
 
 /// In a compact window, the `views` and the totals follow the text or the controls.
-pub fn desk(
+pub(crate) fn desk(
     session: &Session,
     shown: &Shown,
     dispatch: &Dispatch,
@@ -54,7 +54,7 @@ pub fn desk(
     }
 }
 
-pub fn totals(shown: &Shown) -> Option<Html> {
+pub(crate) fn totals(shown: &Shown) -> Option<Html> {
     shown.report.clone().map(|report| html! { <Totals {report} /> })
 }
 

@@ -21,13 +21,13 @@ use crate::panels::run_text::RunText;
 use crate::panels::share::{Share, SharePractice};
 use crate::parts::FullValue;
 use crate::platform::progress;
-pub use crate::state::dialogs::Open;
+pub(crate) use crate::state::dialogs::Open;
 use crate::state::store::Dispatch;
 use crate::timeline::transport::present;
 use crate::views::figure;
 
 /// Opens a dialog. A lesson that the list of steps can show opens there instead.
-pub fn show(what: Open, dispatch: &Dispatch) {
+pub(crate) fn show(what: Open, dispatch: &Dispatch) {
     let session = dispatch.session();
     let text = session.document.study().and_then(|it| it.text.as_deref());
     match text.filter(|_| what == Open::Lesson).and_then(|text| session.with_list(text)) {
@@ -55,7 +55,7 @@ fn open_editor(dispatch: &Dispatch) {
 }
 
 /// The open dialog, if any.
-pub fn dialog(
+pub(crate) fn dialog(
     session: &Rc<Session>,
     shown: &Shown,
     open: Option<Open>,

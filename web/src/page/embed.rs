@@ -20,7 +20,7 @@ use dynamo_session::address::options;
 use dynamo_session::host::figure::is_unplayed;
 use dynamo_session::session::Session;
 use dynamo_session::shown::Shown;
-pub use host::let_go;
+pub(crate) use host::let_go;
 use layout::{Choices, Layout, Situation, Space, Subject};
 use parts::Drawing;
 use remote::Remote;
@@ -44,7 +44,7 @@ use crate::timeline::bar::TimeBar;
 
 /// What the frame shows.
 #[derive(Clone, PartialEq, Properties)]
-pub struct EmbedProps {
+pub(crate) struct EmbedProps {
     /// The state of the page.
     pub session: Rc<Session>,
     /// The state that is drawn: the same, or else its poster.
@@ -57,7 +57,7 @@ pub struct EmbedProps {
 
 /// Title, text of a lesson, stage, controls.
 #[component]
-pub fn Embed(EmbedProps { session, pictured, shown, open }: &EmbedProps) -> Html {
+pub(crate) fn Embed(EmbedProps { session, pictured, shown, open }: &EmbedProps) -> Html {
     let dispatch = &use_dispatch();
     let surface = use_surface(session);
     let theme = use_theme();

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use dynamo_scene::Pick;
 use dynamo_scene::layout::Size;
+use dynamo_scene::pick::Pick;
 use dynamo_session::session::{Playback, Session};
 use dynamo_session::shown::sides;
 use dynamo_session::shown::sight::{Magnifier, Sight};
@@ -19,7 +19,7 @@ use crate::views::Views;
 const MOST: usize = 100;
 
 #[derive(PartialEq, Properties)]
-pub struct FigureProps {
+pub(crate) struct FigureProps {
     /// The session at the end of the step.
     pub session: Rc<Session>,
     /// An author's text, in place of the run's caption.
@@ -28,7 +28,7 @@ pub struct FigureProps {
 }
 
 #[component]
-pub fn Figure(FigureProps { session, caption }: &FigureProps) -> Html {
+pub(crate) fn Figure(FigureProps { session, caption }: &FigureProps) -> Html {
     let shown = use_shown(session);
     if let Some(beside) = &shown.comparison {
         let rings = sides(&shown, beside).map(|side| {
@@ -67,7 +67,7 @@ pub fn Figure(FigureProps { session, caption }: &FigureProps) -> Html {
 }
 
 /// A figure for each step of the open run.
-pub fn of_run(session: &Session) -> Html {
+pub(crate) fn of_run(session: &Session) -> Html {
     let end = dynamo_sim::Moment::at(session.document.run.horizon());
     let session = session.reduce(Playback::Seek(end));
     let count = session.document.run.index().steps.all().len();

@@ -28,7 +28,7 @@ use crate::timeline::bar::TimeBar;
 use crate::timeline::health::HealthPanel;
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct PageProps {
+pub(crate) struct PageProps {
     pub session: Rc<Session>,
     pub shown: Shown,
     pub open: Option<Open>,
@@ -36,7 +36,7 @@ pub struct PageProps {
 
 /// The header, the text or the controls, the ring, the time bar, and whatever was opened.
 #[component]
-pub fn Page(PageProps { session, shown, open }: &PageProps) -> Html {
+pub(crate) fn Page(PageProps { session, shown, open }: &PageProps) -> Html {
     let dispatch = &use_dispatch();
     let surface = use_surface(session);
     let theme = theme::use_theme();
@@ -98,8 +98,8 @@ fn use_desk_at_top(session: &Session, wanted: Wanted) {
 /// With hundreds of messages in flight, a view would change faster than anyone can read it.
 #[hook]
 fn use_readable_state(session: &Session, shown: &Shown) -> Option<Shown> {
-    let is_busy =
-        session.is_fast() || session.player.is_playing() && dynamo_scene::is_crowd(&shown.view);
+    let is_busy = session.is_fast()
+        || session.player.is_playing() && dynamo_scene::stage::is_crowd(&shown.view);
     let readable = use_readable(vec![shown.clone()], is_busy).pop();
     readable.map(|it| match it.mode == shown.mode {
         // The totals must agree with the chart, which changes seldom enough.

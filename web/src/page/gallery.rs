@@ -7,6 +7,6 @@ mod search;
 mod topic;
 mod work;
 
-pub use lessons::Lessons;
-pub use reset::reset_progress_dialog;
-pub use work::YourWork;
+pub(crate) use lessons::Lessons;
+pub(crate) use reset::reset_progress_dialog;
+pub(crate) use work::YourWork;

@@ -24,14 +24,14 @@ use crate::stage::still;
 use crate::state::store::{Dispatch, use_dispatch};
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct HandoutProps {
+pub(crate) struct HandoutProps {
     pub study: Study,
     /// Views and solved exercises need the lesson to be open, which the editor's draft is not.
     pub is_open: bool,
 }
 
 #[component]
-pub fn Handout(HandoutProps { study, is_open }: &HandoutProps) -> Html {
+pub(crate) fn Handout(HandoutProps { study, is_open }: &HandoutProps) -> Html {
     let (dispatch, lesson) = (use_dispatch(), &study.lesson);
     let run = use_memo(lesson.script.clone(), |script| SharedRun::new(Run::new(script.clone())));
     let figure = |step: usize, picture: Picture, caption: Option<Html>| match lesson.steps[step].act
@@ -111,7 +111,7 @@ pub fn Handout(HandoutProps { study, is_open }: &HandoutProps) -> Html {
 }
 
 /// The answers to choose from: boxes to tick, or the solution.
-pub fn choices(dispatch: &Dispatch, options: &[Answer], is_solution: bool) -> Html {
+pub(crate) fn choices(dispatch: &Dispatch, options: &[Answer], is_solution: bool) -> Html {
     let choice = |answer: &Answer| {
         html! {
             <li>

@@ -12,11 +12,11 @@ use crate::panels::modes::Modes;
 use crate::platform::{progress, skip};
 use crate::state::store::use_dispatch;
 
-pub const FREE_PLAY: &str = "Free play";
+pub(crate) const FREE_PLAY: &str = "Free play";
 
 /// The props of [`Header`].
 #[derive(Clone, PartialEq, Properties)]
-pub struct HeaderProps {
+pub(crate) struct HeaderProps {
     /// Whether there is something to undo.
     pub can_undo: bool,
     /// Whether there is something to redo.
@@ -43,7 +43,7 @@ pub struct HeaderProps {
 
 /// Closes the open tool, and returns to the user's own run.
 #[hook]
-pub fn use_free_play() -> Callback<MouseEvent> {
+pub(crate) fn use_free_play() -> Callback<MouseEvent> {
     let dispatch = use_dispatch();
     Callback::from(move |_| {
         let session = dispatch.session();
@@ -56,7 +56,7 @@ pub fn use_free_play() -> Callback<MouseEvent> {
 
 /// The header. On a phone, the menu has the entries of class `is-wide`.
 #[component]
-pub fn Header(props: &HeaderProps) -> Html {
+pub(crate) fn Header(props: &HeaderProps) -> Html {
     let HeaderProps {
         can_undo, can_redo, has_controls, is_own, is_tour, tool, skips, on_open, ..
     } = props;

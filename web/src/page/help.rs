@@ -1,7 +1,7 @@
 //! The help: what there is to read, the legend and the keys.
 
-use dynamo_scene::badges::{BADGES, Badge, badge_of};
 use dynamo_scene::stage::{SYMBOL, symbol};
+use dynamo_scene::words::badges::{BADGES, Badge, badge_of};
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::Select;
 use yew::prelude::*;
@@ -21,7 +21,7 @@ const COMMON: [&str; 9] =
 
 /// The props of [`Help`].
 #[derive(Clone, PartialEq, Properties)]
-pub struct HelpProps {
+pub(crate) struct HelpProps {
     /// Called when the dialog closes.
     pub on_close: Callback<()>,
 }
@@ -55,7 +55,7 @@ fn legend(badges: Vec<&Badge>) -> Html {
 
 /// The dialog with the help.
 #[component]
-pub fn Help(props: &HelpProps) -> Html {
+pub(crate) fn Help(props: &HelpProps) -> Html {
     let render = use_force_update();
     let on_switch = Callback::from(move |on| {
         shortcuts::set(on);

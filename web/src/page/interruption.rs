@@ -8,7 +8,7 @@ use crate::platform::presentation;
 use crate::state::store::Dispatch;
 
 /// What is open, the way back to the slide, and the way out.
-pub fn bar(session: &Session, dispatch: &Dispatch) -> Html {
+pub(crate) fn bar(session: &Session, dispatch: &Dispatch) -> Html {
     let Some(Interruption { slide, origin }) = session.presentation.interruption() else {
         return html! {};
     };

@@ -149,7 +149,7 @@ fn asked(event: &KeyboardEvent, session: &Session) -> Option<Asked> {
 
 /// Listens to the keyboard while the page is open.
 #[hook]
-pub fn use_keys(dispatch: &Dispatch, form: Form) {
+pub(crate) fn use_keys(dispatch: &Dispatch, form: Form) {
     let dispatch = dispatch.clone();
     use_window_event("fullscreenchange", {
         let dispatch = dispatch.clone();

@@ -10,7 +10,7 @@ use crate::panels::merge::{Brief, MergeTable};
 use crate::panels::tour::marked_up;
 
 /// The merge table, if it is open.
-pub fn merge_table(session: &Session, shown: &Shown, regions: &Regions) -> Html {
+pub(crate) fn merge_table(session: &Session, shown: &Shown, regions: &Regions) -> Html {
     let Some(merging) = shown.merging.clone() else { return Html::default() };
     let is_text_covered = regions.panel.is_none() && !session.is_lecture();
     let brief = if is_text_covered { brief(session, shown) } else { None };

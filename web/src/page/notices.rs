@@ -25,7 +25,7 @@ const UNSTORED_PROGRESS: &str =
 
 /// The props of [`Notices`].
 #[derive(Clone, PartialEq, Properties)]
-pub struct NoticesProps {
+pub(crate) struct NoticesProps {
     /// The last notice.
     pub notice: Option<Notice>,
     /// The open tool, to which a notice need not lead.
@@ -35,7 +35,7 @@ pub struct NoticesProps {
 
 /// The last notice, over the page.
 #[component]
-pub fn Notices(props: &NoticesProps) -> Html {
+pub(crate) fn Notices(props: &NoticesProps) -> Html {
     let dispatch = use_dispatch();
     let passing =
         props.notice.as_ref().filter(|notice| !notice.is_error && notice.percent.is_none());
@@ -83,7 +83,7 @@ pub fn Notices(props: &NoticesProps) -> Html {
 
 /// Says once for each lesson that its progress cannot be stored. It follows the hooks that store it.
 #[hook]
-pub fn use_unstored_progress(session: &Session) {
+pub(crate) fn use_unstored_progress(session: &Session) {
     let (dispatch, warned) = (use_dispatch(), use_mut_ref(|| None));
     let study = session.document.study().filter(|_| !session.is_trial() && !session.is_lecture());
     use_effect_with(study.map(|study| (study.id.clone(), session.results(study))), move |now| {

@@ -25,14 +25,14 @@ use crate::timeline::list::loopholes;
 
 /// The props of [`Paper`].
 #[derive(Clone, PartialEq, Properties)]
-pub struct PaperProps {
+pub(crate) struct PaperProps {
     /// What the address has opened.
     pub session: Rc<Session>,
 }
 
 /// The page to print.
 #[component]
-pub fn Paper(props: &PaperProps) -> Html {
+pub(crate) fn Paper(props: &PaperProps) -> Html {
     use_theme();
     let study = props.session.document.study();
     let dispatch = use_dispatch();
@@ -69,13 +69,13 @@ pub fn Paper(props: &PaperProps) -> Html {
 const TYPING_PAUSE: u32 = 400;
 
 #[derive(PartialEq, Properties)]
-pub struct PreviewProps {
+pub(crate) struct PreviewProps {
     pub text: String,
 }
 
 /// The handout of a lesson that is being edited, or its first error.
 #[component]
-pub fn Preview(PreviewProps { text }: &PreviewProps) -> Html {
+pub(crate) fn Preview(PreviewProps { text }: &PreviewProps) -> Html {
     let settled = use_state_eq(|| text.clone());
     let set = settled.setter();
     use_effect_with(text.clone(), move |text| {

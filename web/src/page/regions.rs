@@ -2,7 +2,7 @@
 //! `shell.css` decides where the regions go.
 
 use dynamo_lessons::Tab;
-use dynamo_scene::Pick;
+use dynamo_scene::pick::Pick;
 use dynamo_session::selection::panel::Panel;
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::Session;
@@ -12,7 +12,7 @@ use crate::state::surface::Surface;
 
 /// Something that fills a region.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Part {
+pub(crate) enum Part {
     Desk(Desk),
     /// The ring and its caption. In an embed, a view may share their region.
     Ring,
@@ -33,7 +33,7 @@ pub enum Part {
 
 /// The text or the controls with which the user works.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Desk {
+pub(crate) enum Desk {
     Controls,
     Tour,
     Lesson,
@@ -50,7 +50,7 @@ pub enum Desk {
 }
 
 impl Desk {
-    pub fn of(session: &Session) -> Desk {
+    pub(crate) fn of(session: &Session) -> Desk {
         let Some(study) = session.document.study().filter(|_| session.document.is_lesson()) else {
             return if session.chapter().is_some() { Desk::Tour } else { Desk::Controls };
         };
@@ -74,7 +74,7 @@ impl Desk {
 
 /// How many regions there is room for.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Room {
+pub(crate) enum Room {
     /// A panel, the stage and a side.
     Wide,
     /// A panel and the stage.
@@ -84,7 +84,7 @@ pub enum Room {
 }
 
 impl Room {
-    pub fn of(surface: Surface, is_wide: bool) -> Room {
+    pub(crate) fn of(surface: Surface, is_wide: bool) -> Room {
         if surface.is_presenting {
             Room::Presenting
         } else if is_wide {
@@ -97,7 +97,7 @@ impl Room {
 
 /// What the page or an embed has to show.
 #[derive(Clone, Copy)]
-pub struct Wanted {
+pub(crate) struct Wanted {
     pub desk: Option<Desk>,
     /// Whether there is no run to show.
     pub is_text_only: bool,
@@ -115,21 +115,21 @@ pub struct Wanted {
 }
 
 impl Wanted {
-    pub fn has_card(self) -> bool {
+    pub(crate) fn has_card(self) -> bool {
         matches!(self.panel, Panel::Inspector | Panel::Why)
     }
 }
 
 /// The state of an embed's More.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum More {
+pub(crate) enum More {
     Closed,
     BesideRing,
     InPlaceOfRing,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Regions {
+pub(crate) struct Regions {
     pub stage: Part,
     /// A strip below the stage.
     pub inset: Option<Part>,
@@ -140,7 +140,7 @@ pub struct Regions {
 }
 
 impl Regions {
-    pub fn of(wanted: Wanted, shown: &Shown, room: Room) -> Regions {
+    pub(crate) fn of(wanted: Wanted, shown: &Shown, room: Room) -> Regions {
         let only = |stage| Regions { stage, inset: None, panel: None, side: None, corner: None };
         let (desk, tool) = (wanted.desk.map(Part::Desk), wanted.tool.map(Part::Tool));
         let text = desk.filter(|_| wanted.desk != Some(Desk::Controls));
@@ -229,19 +229,19 @@ impl Regions {
     }
 
     /// The name of the region whose part matches.
-    pub fn find(&self, matches: fn(Part) -> bool) -> Option<&'static str> {
+    pub(crate) fn find(&self, matches: fn(Part) -> bool) -> Option<&'static str> {
         let parts = [Some(self.stage), self.inset, self.panel, self.side, self.corner];
         let index = parts.iter().position(|part| part.is_some_and(matches))?;
         Some(["stage", "inset", "panel", "side", "corner"][index])
     }
 
     /// Whether the stage is all there is.
-    pub fn is_single(&self) -> bool {
+    pub(crate) fn is_single(&self) -> bool {
         self.inset.or(self.panel).or(self.side).is_none()
     }
 
     /// Whether anything depends on the simulation time, so that the time bar is needed.
-    pub fn is_timed(&self) -> bool {
+    pub(crate) fn is_timed(&self) -> bool {
         match self.stage {
             Part::Desk(_) | Part::Figure | Part::Replay => false,
             Part::Tool(_) | Part::Merge => !self.is_single(),

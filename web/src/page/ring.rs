@@ -5,7 +5,7 @@ pub(crate) mod sight;
 use std::rc::Rc;
 
 use dynamo_core::NodeId;
-use dynamo_scene::Pick;
+use dynamo_scene::pick::Pick;
 use dynamo_session::course::study::Study;
 use dynamo_session::selection::Mode;
 use dynamo_session::session::{Action, Branching, Select, Session};
@@ -27,7 +27,7 @@ use crate::state::surface::Surface;
 
 /// What the ring is drawn from.
 #[derive(Clone, PartialEq, Properties)]
-pub struct RingProps {
+pub(crate) struct RingProps {
     /// The state of the page.
     pub session: Rc<Session>,
     /// The run at its place.
@@ -49,7 +49,7 @@ pub struct RingProps {
 
 /// Power buttons whose commands take turns with those of an embed's host.
 #[derive(Clone, PartialEq)]
-pub struct Power {
+pub(crate) struct Power {
     /// Called with a crash or a restart.
     pub on_switch: Callback<Command>,
     /// The nodes whose commands have yet to play.
@@ -58,7 +58,7 @@ pub struct Power {
 
 /// The ring and its caption.
 #[component]
-pub fn RingArea(props: &RingProps) -> Html {
+pub(crate) fn RingArea(props: &RingProps) -> Html {
     let RingProps { session, shown, surface, is_counted, notes, corner, .. } = props;
     let dispatch = use_dispatch();
     let is_still = use_media(REDUCED_MOTION);

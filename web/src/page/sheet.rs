@@ -16,12 +16,12 @@ use crate::platform::random;
 use crate::state::store::use_dispatch;
 
 #[derive(PartialEq, Properties)]
-pub struct SheetProps {
+pub(crate) struct SheetProps {
     pub practice: Rc<Practice>,
 }
 
 #[component]
-pub fn Sheet(SheetProps { practice }: &SheetProps) -> Html {
+pub(crate) fn Sheet(SheetProps { practice }: &SheetProps) -> Html {
     let (dispatch, is_key, set) = (use_dispatch(), use_state_eq(|| false), practice.set);
     let onclick = move |_| {
         dispatch

@@ -11,7 +11,7 @@ use crate::kit::pane::pane;
 
 /// The rendered parts, in the order of the document.
 #[derive(Default)]
-pub struct Parts {
+pub(crate) struct Parts {
     pub header: Html,
     pub desk: Html,
     pub ring: Html,
@@ -30,7 +30,7 @@ pub struct Parts {
     pub overlays: Html,
 }
 
-pub fn shell(regions: &Regions, parts: Parts, class: Classes, node: NodeRef) -> Html {
+pub(crate) fn shell(regions: &Regions, parts: Parts, class: Classes, node: NodeRef) -> Html {
     let place = |matches, part| region(regions.find(matches), part);
     // Below a panel, the chart would leave too little room.
     let has_tool = matches!(regions.panel, Some(Part::Tool(tool)) if tool != Tool::Steps);
@@ -65,7 +65,7 @@ pub fn shell(regions: &Regions, parts: Parts, class: Classes, node: NodeRef) -> 
 
 /// A part in the region of this name. Without one it is hidden.
 #[inline(never)]
-pub fn region(name: Option<&'static str>, part: Html) -> Html {
+pub(crate) fn region(name: Option<&'static str>, part: Html) -> Html {
     html! { <div class="region" data-region={name} hidden={name.is_none()}>{ part }</div> }
 }
 

@@ -4,14 +4,14 @@ use dynamo_session::course::outline;
 use dynamo_session::session::Navigate;
 use dynamo_session::shown::Shown;
 use dynamo_session::tour::famous::Famous;
-use dynamo_sim::Place;
+use dynamo_sim::history::Place;
 use yew::prelude::*;
 
 use crate::kit::tag;
 use crate::state::store::Dispatch;
 
 /// Title and story. The run `is_over` once it has been played to its end.
-pub fn story(shown: &Shown, title: &str, is_over: bool, dispatch: &Dispatch) -> Html {
+pub(crate) fn story(shown: &Shown, title: &str, is_over: bool, dispatch: &Dispatch) -> Html {
     let is_true = dispatch.session().document.is_as_described();
     let about = if is_true { outline::description(shown.tree.trunk()) } else { String::new() };
     let activity = &dispatch.session().document.activity;

@@ -22,7 +22,7 @@ const FULL_HEADER: &str = "(width >= 62rem)";
 
 /// The props of [`ToolList`].
 #[derive(Clone, PartialEq, Properties)]
-pub struct ToolListProps {
+pub(crate) struct ToolListProps {
     /// The mode, whose views it offers.
     pub mode: Mode,
     /// Whether the run has a branch.
@@ -35,7 +35,7 @@ pub struct ToolListProps {
 
 /// The tools in three groups, and the theme.
 #[component]
-pub fn ToolList(props: &ToolListProps) -> Html {
+pub(crate) fn ToolList(props: &ToolListProps) -> Html {
     let ToolListProps { mode, has_branches, theme, on_open } = props;
     let dispatch = use_dispatch();
     let tool =

@@ -29,7 +29,7 @@ const PANEL: &str = "tool-panel";
 
 /// What the tools about time depend on.
 #[derive(Clone, Copy, Default, PartialEq)]
-pub struct Now {
+pub(crate) struct Now {
     playhead: Moment,
     is_playing: bool,
     /// Whether time runs on to an event.
@@ -37,7 +37,7 @@ pub struct Now {
 }
 
 /// The same at every moment while no tool is open, so that none is drawn again.
-pub fn now(session: &Session) -> Now {
+pub(crate) fn now(session: &Session) -> Now {
     match session.selection.tool {
         Some(_) => Now {
             playhead: session.playhead(),
@@ -50,7 +50,7 @@ pub fn now(session: &Session) -> Now {
 
 /// Which tool, of what.
 #[derive(Clone, PartialEq, Properties)]
-pub struct ToolsProps {
+pub(crate) struct ToolsProps {
     /// The tool that is open.
     pub tool: Option<Tool>,
     /// The room that it can take. `None` in a wide embed.
@@ -68,7 +68,7 @@ pub struct ToolsProps {
 
 /// The open tool with its name; others that were opened wait behind it.
 #[component]
-pub fn Tools(props: &ToolsProps) -> Html {
+pub(crate) fn Tools(props: &ToolsProps) -> Html {
     let ToolsProps { tool, size, shown, now, theme, on_open } = props;
     let dispatch = use_dispatch();
     let opened = use_mut_ref(Vec::<Tool>::new);

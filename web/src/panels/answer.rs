@@ -3,16 +3,17 @@
 use std::cell::RefCell;
 
 use dynamo_check::audit::{Anomaly, Concurrent, Flag, Unseen};
-use dynamo_core::{ClientId, NodeId, Refusal, RequestId};
+use dynamo_core::effect::Refusal;
+use dynamo_core::{ClientId, NodeId, RequestId};
 use dynamo_scene::steps::explanation::delay;
 use dynamo_scene::words::{Tone, WAITING, ended_after, instant, tone};
 use dynamo_session::shown::Shown;
 use dynamo_session::trace::flags;
 use dynamo_sim::account::{Account, Failure, Words};
+use dynamo_sim::english;
 use dynamo_sim::explain::Question;
-use dynamo_sim::trace::{Access, Ended};
+use dynamo_sim::trace::{Access, Ended, EventId};
 use dynamo_sim::view::RequestView;
-use dynamo_sim::{EventId, english};
 use itertools::Itertools;
 
 use crate::kit::prelude::*;
@@ -42,7 +43,7 @@ const OLD: dynamo_core::Duration = dynamo_core::Duration::millis(250);
 
 /// The props of [`Answer`].
 #[derive(Clone, PartialEq, Properties)]
-pub struct AnswerProps {
+pub(crate) struct AnswerProps {
     /// The run at the current moment.
     pub shown: Shown,
     /// The selected client.
@@ -58,7 +59,7 @@ pub struct AnswerProps {
 
 /// The result of the latest request, or of the selected client's if it was selected since.
 #[component]
-pub fn Answer(props: &AnswerProps) -> Html {
+pub(crate) fn Answer(props: &AnswerProps) -> Html {
     let AnswerProps { shown, client, on_edit, is_brief } = props;
     let dispatch = use_dispatch();
     let requests = shown.view.clients.keys().filter_map(|it| last_request(shown, *it));

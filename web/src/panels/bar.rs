@@ -8,7 +8,7 @@ use crate::platform::controls::Control;
 
 /// The row of actions. It has the first experiment of its mode.
 #[derive(Clone, Copy, PartialEq)]
-pub struct Bar {
+pub(crate) struct Bar {
     pub topic: Topic,
     pub width: Width,
     /// Whether it has the tokens of All keys in place of the faults.
@@ -17,7 +17,7 @@ pub struct Bar {
 
 /// What the row of One key has room for. Each includes those above it.
 #[derive(Clone, Copy, PartialEq, PartialOrd)]
-pub enum Width {
+pub(crate) enum Width {
     Buttons,
     Fields,
     Conflict,
@@ -50,7 +50,7 @@ impl Piece {
 
 /// A button of the group "Break it".
 #[derive(Clone, Copy, PartialEq)]
-pub enum Fault {
+pub(crate) enum Fault {
     Crash,
     Restart,
     Partition,
@@ -59,7 +59,7 @@ pub enum Fault {
 
 /// What the window has room for.
 #[hook]
-pub fn use_width() -> Width {
+pub(crate) fn use_width() -> Width {
     let has_key = use_media("(width >= 52rem)");
     let has_conflict = use_media("(width >= 44rem)");
     let has_fields = use_media("(width >= 36rem)");
@@ -89,7 +89,7 @@ impl Bar {
     }
 
     /// Whether it has this fault.
-    pub fn has_fault(self, fault: Fault) -> bool {
+    pub(crate) fn has_fault(self, fault: Fault) -> bool {
         match (self.topic, fault) {
             _ if self.has_tokens => false,
             (Topic::Merkle, _) => false,

@@ -17,7 +17,7 @@ use crate::words::{CREATE_A_CONFLICT, N_LABEL, R_LABEL, W_LABEL};
 
 /// The props of [`ChosenControls`].
 #[derive(PartialEq, Properties)]
-pub struct ChosenProps {
+pub(crate) struct ChosenProps {
     /// The run where a button applies.
     pub shown: Shown,
     /// Which controls are shown.
@@ -26,7 +26,7 @@ pub struct ChosenProps {
 
 /// The chosen controls, each in a group that wraps as a whole.
 #[component]
-pub fn ChosenControls(ChosenProps { shown, controls }: &ChosenProps) -> Html {
+pub(crate) fn ChosenControls(ChosenProps { shown, controls }: &ChosenProps) -> Html {
     let dispatch = &use_dispatch();
     let Some(key) = &shown.form_key() else {
         return Html::default();

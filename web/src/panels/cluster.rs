@@ -1,10 +1,10 @@
 //! The groups of free play that follow the request: the quorum, and what to break.
 
 pub(super) mod breaking;
-pub mod new_cluster;
+pub(crate) mod new_cluster;
 pub(super) mod offer;
 pub(super) mod settings;
-pub mod shortcut;
+pub(crate) mod shortcut;
 
 use breaking::Breaking;
 use dynamo_session::commands::premise;
@@ -20,7 +20,7 @@ use crate::state::store::use_dispatch;
 
 /// Which controls are shown. A phone has the most common faults directly below the ring.
 #[derive(Clone, Copy, PartialEq)]
-pub enum Part {
+pub(crate) enum Part {
     /// All controls.
     All,
     /// Crash, and Partition or Heal. Free play adds Restart and Conflict.
@@ -30,7 +30,7 @@ pub enum Part {
 }
 
 /// What the [`controls`] are drawn from.
-pub struct ClusterProps {
+pub(crate) struct ClusterProps {
     /// The run at the current moment.
     pub shown: Shown,
     /// Whether this is free play, which has "New cluster" and a few more controls. A lesson or an
@@ -45,7 +45,7 @@ pub struct ClusterProps {
 }
 
 /// The controls. They are rendered again only when what they show changes.
-pub fn controls(props: &ClusterProps, session: &Session) -> Html {
+pub(crate) fn controls(props: &ClusterProps, session: &Session) -> Html {
     // A wide page has the offer in place of the result, which elsewhere is out of view.
     let offer =
         (props.part == Part::Rest).then(|| session.replay_offer(&props.shown.in_turn().view));

@@ -2,7 +2,7 @@
 
 use crate::kit::prelude::*;
 use crate::state::store::use_dispatch;
-use dynamo_scene::badges::Origin;
+use dynamo_scene::words::badges::Origin;
 use dynamo_scene::words::command_help;
 use dynamo_session::session::{Action, Session};
 use dynamo_sim::script::{COMMANDS, CommandSpec};
@@ -13,7 +13,7 @@ use crate::words::labels;
 
 /// A form for any command.
 #[component]
-pub fn AnyCommand() -> Html {
+pub(crate) fn AnyCommand() -> Html {
     let dispatch = &use_dispatch();
     let chosen = use_state_eq(|| 0usize);
     let typed = use_state_eq(String::new);

@@ -18,7 +18,7 @@ use crate::words::compare as said;
 const MOST: usize = 60;
 
 /// The tables of the comparison with another branch.
-pub fn compare(shown: &Shown, dispatch: &Dispatch) -> Html {
+pub(crate) fn compare(shown: &Shown, dispatch: &Dispatch) -> Html {
     let Some(beside) = shown.comparison.as_ref().filter(|it| !it.is_variant) else {
         return Html::default();
     };

@@ -12,7 +12,7 @@ const MOST_SHOWN: usize = 2;
 
 /// The props of [`Dropped`].
 #[derive(PartialEq, Properties)]
-pub struct DroppedProps {
+pub(crate) struct DroppedProps {
     /// The run at the current moment.
     pub shown: Shown,
     /// A put that has succeeded.
@@ -21,7 +21,7 @@ pub struct DroppedProps {
 
 /// The losses, if there are any.
 #[component]
-pub fn Dropped(DroppedProps { shown, put }: &DroppedProps) -> Html {
+pub(crate) fn Dropped(DroppedProps { shown, put }: &DroppedProps) -> Html {
     let lost = use_memo((shown.run.clone(), *put), |_| dropped(&shown.view, *put));
     // In an exercise they would reveal the ancestor and the solution.
     let may_hint = use_dispatch().session().offers().shortcuts;

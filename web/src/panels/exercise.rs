@@ -8,7 +8,7 @@ use dynamo_session::session::{Action, Input, Session};
 use dynamo_session::shown::Shown;
 use dynamo_session::shown::exercise::{self, Control, Entries};
 use dynamo_session::storage::homework::Note;
-use dynamo_sim::Place;
+use dynamo_sim::history::Place;
 use itertools::Itertools;
 
 use super::answer::Answer;
@@ -18,7 +18,7 @@ use crate::kit::prelude::*;
 use crate::state::store::{Dispatch, use_dispatch};
 
 /// The controls that the open exercise needs, and the result of the student's last request.
-pub fn controls(session: &Session, shown: &Shown, dispatch: &Dispatch) -> Html {
+pub(crate) fn controls(session: &Session, shown: &Shown, dispatch: &Dispatch) -> Html {
     let Some(study) = session.document.study() else { return html! {} };
     let (lesson, step) = (study.lesson.clone(), study.step);
     let generation = dispatch.workspace().homework.generation();

@@ -8,15 +8,16 @@ mod what_if;
 use std::rc::Rc;
 
 use dynamo_core::RequestId;
-use dynamo_scene::Pick;
+use dynamo_scene::pick::Pick;
 use dynamo_session::selection::why::{self, Answer, Asked, Subject};
 use dynamo_session::session::Explain;
 use dynamo_session::shown::Shown;
 use dynamo_session::shown::phrase::verb;
 use dynamo_session::trace::flags;
 use dynamo_session::trace::walkthrough::Walkthrough;
+use dynamo_sim::english;
 use dynamo_sim::explain::Question;
-use dynamo_sim::{EventId, english};
+use dynamo_sim::trace::EventId;
 use gloo_timers::callback::Timeout;
 
 use crate::kit::dialog::focus;
@@ -36,7 +37,7 @@ const CURRENT: &str = ".reason[aria-current]";
 
 /// The open explanation, or else that of the selected request.
 #[component]
-pub fn Explanation(PanelProps { shown }: &PanelProps) -> Html {
+pub(crate) fn Explanation(PanelProps { shown }: &PanelProps) -> Html {
     let dispatch = &use_dispatch();
     let followed = use_followed(shown, dispatch);
     let answer = shown.why.as_ref().map(|why| why.answer.clone()).or(followed.map(Answer::Steps));

@@ -7,7 +7,7 @@ use crate::parts::{act_button, node};
 use crate::state::shown::PanelProps;
 use crate::state::store::{Dispatch, use_dispatch};
 use dynamo_core::Endpoint;
-use dynamo_scene::{NoCut, Stops, cut_off};
+use dynamo_scene::stage::{NoCut, Stops, cut_off};
 use dynamo_session::commands::offers::zone_has;
 use dynamo_session::session::{Action, Select};
 use dynamo_session::shown::Shown;
@@ -19,7 +19,7 @@ use crate::panels::commands::AnyCommand;
 use crate::panels::link::LinkForm;
 
 /// The panel of faults.
-pub fn faults(shown: &Shown, dispatch: &Dispatch) -> Html {
+pub(crate) fn faults(shown: &Shown, dispatch: &Dispatch) -> Html {
     // The ring leaves out nodes that have departed, and the Merkle mode has no ring.
     let nodes = shown.view.nodes.keys().map(|id| node(dispatch, *id));
     html! {

@@ -5,9 +5,9 @@ use dynamo_session::session::Playback;
 use dynamo_session::shown::Shown;
 use dynamo_session::trace::findings::{FindingRow, Findings, Verdict};
 use dynamo_session::trace::problems;
-use dynamo_sim::EventId;
 use dynamo_sim::explain::Question;
 use dynamo_sim::script::stopped_clocks;
+use dynamo_sim::trace::EventId;
 use dynamo_sim::trace::timeouts::Warnings;
 
 use crate::kit::prelude::*;
@@ -24,7 +24,7 @@ const CONFIRM_EVERY: u32 = 100;
 /// The verdict and the checks that need attention, with the others folded below. They are updated at
 /// every event. A long run is read in parts.
 #[component]
-pub fn Checks(props: &PanelProps) -> Html {
+pub(crate) fn Checks(props: &PanelProps) -> Html {
     let shown = &props.shown;
     let dispatch = &use_dispatch();
     let findings = use_mut_ref(Findings::default);

@@ -7,7 +7,7 @@ pub(super) mod message;
 mod node;
 pub(super) mod operations;
 
-use dynamo_scene::Pick;
+use dynamo_scene::pick::Pick;
 
 use crate::kit::prelude::*;
 use crate::state::shown::PanelProps;
@@ -15,7 +15,7 @@ use crate::state::store::use_dispatch;
 
 /// The details of the selection.
 #[component]
-pub fn Inspector(props: &PanelProps) -> Html {
+pub(crate) fn Inspector(props: &PanelProps) -> Html {
     let shown = &props.shown;
     let dispatch = &use_dispatch();
     let open = node::use_opened();

@@ -7,7 +7,7 @@ mod needs;
 mod numbers;
 mod open;
 mod phase;
-mod runner;
+pub(crate) mod runner;
 mod tune;
 
 use std::cell::RefCell;
@@ -15,12 +15,14 @@ use std::rc::Rc;
 
 use dynamo_core::collections::Set;
 use dynamo_lab::cluster::cluster;
+use dynamo_lab::csv;
+use dynamo_lab::experiment::{Axis, Experiment};
+use dynamo_lab::measure::Measure;
 use dynamo_lab::picture::{
     GETS_FAILED, MOVED, NO_SAMPLES, PUTS_FAILED, RESURRECTED, SIBLINGS, picture,
 };
-use dynamo_lab::questions::{Published, question};
+use dynamo_lab::questions::{Published, QUESTIONS, Question, Shows, question};
 use dynamo_lab::study::Study;
-use dynamo_lab::{Axis, Experiment, Measure, QUESTIONS, Question, Shows, csv};
 use dynamo_session::shown::Shown;
 use dynamo_sim::Script;
 use dynamo_sim::script::half_width;
@@ -108,7 +110,7 @@ enum Seen {
 
 /// The question, its chart, and what stands beside it.
 #[component]
-pub fn Laboratory(props: &PanelProps) -> Html {
+pub(crate) fn Laboratory(props: &PanelProps) -> Html {
     let form = use_state_eq(|| Form {
         question: TUNE.into(),
         own_cluster: false,

@@ -7,8 +7,8 @@ use crate::state::store::use_dispatch;
 use dynamo_core::Endpoint;
 use dynamo_session::session::Action;
 use dynamo_session::shown::Shown;
-use dynamo_sim::Command;
-use dynamo_sim::script::{Cut, LinkCommand, ParseError, half_width};
+use dynamo_sim::script::{Cut, LinkCommand, half_width};
+use dynamo_sim::{Command, ParseError};
 
 use crate::words::hand as words;
 
@@ -25,7 +25,7 @@ type Wrong = (&'static str, String);
 
 /// The props of [`LinkForm`].
 #[derive(Clone, PartialEq, Properties)]
-pub struct LinkFormProps {
+pub(crate) struct LinkFormProps {
     /// The run at the current moment.
     pub shown: Shown,
     /// The nodes and clients that a link can join.
@@ -34,7 +34,7 @@ pub struct LinkFormProps {
 
 /// The form for one link.
 #[component]
-pub fn LinkForm(props: &LinkFormProps) -> Html {
+pub(crate) fn LinkForm(props: &LinkFormProps) -> Html {
     let LinkFormProps { shown, ends } = props;
     let dispatch = &use_dispatch();
     let form = use_state_eq(Form::default);

@@ -4,15 +4,16 @@
 mod hold;
 
 use dynamo_core::Key;
-use dynamo_scene::Pick;
+use dynamo_scene::pick::Pick;
 use dynamo_session::session::Playback;
 use dynamo_session::shown::Shown;
 use dynamo_session::shown::log::Entry;
 use dynamo_session::trace::index::{LogRow, Look};
 use dynamo_session::trace::shared::SharedRun;
+use dynamo_sim::Moment;
 use dynamo_sim::explain::Question;
+use dynamo_sim::trace::EventId;
 use dynamo_sim::transcript::millis;
-use dynamo_sim::{EventId, Moment};
 use web_sys::Element;
 
 use crate::kit::fields::is_within;
@@ -30,7 +31,7 @@ const WINDOW: usize = 32;
 
 /// The props of [`Log`].
 #[derive(PartialEq, Properties)]
-pub struct LogProps {
+pub(crate) struct LogProps {
     /// The run at the current moment.
     pub shown: Shown,
     /// Whether it is the open tool. A hidden log cannot scroll to the selection.
@@ -41,7 +42,7 @@ pub struct LogProps {
 
 /// The log, the newest row last.
 #[component]
-pub fn Log(props: &LogProps) -> Html {
+pub(crate) fn Log(props: &LogProps) -> Html {
     let shown = &props.shown;
     let dispatch = &use_dispatch();
     let only_focus = use_state_eq(|| false);

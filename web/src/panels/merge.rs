@@ -10,12 +10,12 @@ mod matching;
 mod outlook;
 mod rules;
 
-pub use conflict::{ConflictDialog, CreateConflict};
+pub(crate) use conflict::{ConflictDialog, CreateConflict};
 use dynamo_core::{ClientId, Key, Sibling};
 use dynamo_session::merge::unmerged;
 use dynamo_session::session::{Action, Merge};
 use dynamo_session::shown::Shown;
-pub use form::{Brief, MergeTable};
+pub(crate) use form::{Brief, MergeTable};
 use yew::prelude::*;
 
 use crate::state::store::Dispatch;
@@ -29,7 +29,7 @@ fn are_stored(shown: &Shown, key: &Key, siblings: &[Sibling]) -> bool {
 
 /// A button that opens the merge table for the siblings of this client, or else of another one.
 /// `on_open` is called with the client that is going to merge.
-pub fn offer(
+pub(crate) fn offer(
     shown: &Shown,
     dispatch: &Dispatch,
     client: ClientId,
@@ -44,7 +44,7 @@ pub fn offer(
 }
 
 /// Whether some client can merge siblings.
-pub fn is_offered(shown: &Shown) -> bool {
+pub(crate) fn is_offered(shown: &Shown) -> bool {
     shown.view.clients.keys().any(|client| read_to_merge(shown, *client).is_some())
 }
 

@@ -1,7 +1,8 @@
 //! The cost of one operation.
 
 use dynamo_core::Duration;
-use dynamo_scene::cost::{self, Wait};
+use dynamo_scene::inspect::cost;
+use dynamo_scene::inspect::cost::Wait;
 use dynamo_scene::shape::number;
 use dynamo_session::shown::Shown;
 use dynamo_sim::view::RequestView;
@@ -12,7 +13,7 @@ use crate::kit::text::fact;
 use crate::words::inspect;
 
 /// The cost of one operation so far, and what it waited for.
-pub fn cost_of(shown: &Shown, view: &RequestView) -> Html {
+pub(crate) fn cost_of(shown: &Shown, view: &RequestView) -> Html {
     let run = shown.run.get();
     let spent = cost::cost(run.trace(), view, shown.events);
     let waits = cost::waits(run.trace(), view);

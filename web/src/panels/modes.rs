@@ -15,7 +15,7 @@ use crate::state::store::use_dispatch;
 
 /// The props of [`Modes`].
 #[derive(PartialEq, Properties)]
-pub struct ModesProps {
+pub(crate) struct ModesProps {
     /// The current mode.
     pub topic: Topic,
     /// Whether it is a list, for a header without room.
@@ -25,7 +25,7 @@ pub struct ModesProps {
 
 /// The switch between One key, All keys, Merkle and Gossip.
 #[component]
-pub fn Modes(ModesProps { topic, is_menu }: &ModesProps) -> Html {
+pub(crate) fn Modes(ModesProps { topic, is_menu }: &ModesProps) -> Html {
     let dispatch = use_dispatch();
     if *is_menu {
         let of = Topic::ALL.map(|topic| (topic.label(), topic.label())).to_vec();
@@ -49,7 +49,7 @@ pub fn Modes(ModesProps { topic, is_menu }: &ModesProps) -> Html {
 
 /// The props of [`ModeControls`].
 #[derive(PartialEq, Properties)]
-pub struct ModeProps {
+pub(crate) struct ModeProps {
     /// The run where a button applies.
     pub shown: Shown,
     /// The current mode.
@@ -64,7 +64,7 @@ pub struct ModeProps {
 
 /// Where the controls of a mode are.
 #[derive(Clone, Copy, Default, PartialEq)]
-pub enum Place {
+pub(crate) enum Place {
     /// All of them are together.
     #[default]
     Column,
@@ -94,7 +94,7 @@ impl Place {
 
 /// The question that a mode answers, and its controls. Those of One key are the request form.
 #[component]
-pub fn ModeControls(ModeProps { shown, topic, place, has_tokens }: &ModeProps) -> Html {
+pub(crate) fn ModeControls(ModeProps { shown, topic, place, has_tokens }: &ModeProps) -> Html {
     let (dispatch, place) = (use_dispatch(), *place);
     let has_settings = *topic == Topic::AllKeys && place != Place::Bar;
     let needs_tokens = ring::use_needs_tokens(shown, has_settings);

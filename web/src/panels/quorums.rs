@@ -4,7 +4,8 @@ mod meeting;
 
 use std::fmt::Write;
 
-use dynamo_core::{Key, Replica, RequestId};
+use dynamo_core::ring::Replica;
+use dynamo_core::{Key, RequestId};
 use dynamo_scene::letters::hue;
 use dynamo_scene::replicas::{Row, rows};
 use dynamo_session::shown::Shown;
@@ -22,7 +23,7 @@ const WIDEST: usize = 5;
 
 /// The nodes that confirmed the key's latest put, and those that replied to the latest get after it.
 /// A dashed bracket is the worst case, for a request that has not happened with these settings.
-pub fn drawing(shown: &Shown, has_verdict: bool) -> Html {
+pub(crate) fn drawing(shown: &Shown, has_verdict: bool) -> Html {
     let Some(key) = shown.form_key() else { return Html::default() };
     let (run, view) = (shown.run.get(), &shown.view);
     let meeting = Meeting::of(&run, view, &key);

@@ -8,12 +8,12 @@ use crate::kit::tag;
 use crate::state::store::Dispatch;
 
 /// Says that a change of the quorum applies from now on, and offers to replay with it.
-pub fn offer(offer: &Offer, dispatch: &Dispatch) -> Html {
+pub(crate) fn offer(offer: &Offer, dispatch: &Dispatch) -> Html {
     html! { <div class="replay-offer"><p>{ &offer.statement }</p>{ button(offer, dispatch) }</div> }
 }
 
 /// The button of that offer alone.
-pub fn button(offer: &Offer, dispatch: &Dispatch) -> Html {
+pub(crate) fn button(offer: &Offer, dispatch: &Dispatch) -> Html {
     let onclick = dispatch.callback::<MouseEvent>(Replaying::Open(offer.premise.clone()));
     tag::button("button is-small is-main replay-offer-button", &offer.question, onclick)
 }

@@ -37,7 +37,7 @@ type Last = Option<(Risk, SharedRun)>;
 
 /// The answers, and the search for what other faults can cause.
 #[component]
-pub fn Risks(PanelProps { shown }: &PanelProps) -> Html {
+pub(crate) fn Risks(PanelProps { shown }: &PanelProps) -> Html {
     let dispatch = use_dispatch();
     let last = use_mut_ref(|| Last::None);
     // They could be the answers to a lesson's prediction.
@@ -116,7 +116,11 @@ fn answers(shown: &Shown, dispatch: &Dispatch, last: &Rc<RefCell<Last>>) -> Html
 }
 
 /// Offers a stale read after a get that was fresh although its quorum guarantees no overlap.
-pub fn stale_read_offer(dispatch: &Dispatch, shown: &Shown, get: &RequestView) -> Option<Html> {
+pub(crate) fn stale_read_offer(
+    dispatch: &Dispatch,
+    shown: &Shown,
+    get: &RequestView,
+) -> Option<Html> {
     let (session, (n, r, w)) = (dispatch.session(), shown.view.quorum().into());
     let is_weak = r.max(get.started.needed) + w <= n;
     if !is_weak || !session.offers().remedies {

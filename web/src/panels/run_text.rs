@@ -26,7 +26,7 @@ const EXAMPLE: &str = "setup textbook\ncrash n3\nput basket milk\nrestart n3\nge
 
 /// The props of [`RunText`].
 #[derive(Clone, PartialEq, Properties)]
-pub struct RunTextProps {
+pub(crate) struct RunTextProps {
     /// The script of the shown run.
     pub script: String,
     /// Renders the preview of a lesson.
@@ -37,7 +37,7 @@ pub struct RunTextProps {
 
 /// The dialog with the text of the run.
 #[component]
-pub fn RunText(props: &RunTextProps) -> Html {
+pub(crate) fn RunText(props: &RunTextProps) -> Html {
     let error = use_state_eq(|| None::<Unreadable>);
     let (dispatch, update, area) = (use_dispatch(), use_force_update(), use_node_ref());
     let draft = dispatch.workspace().draft().cloned();

@@ -4,14 +4,15 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use dynamo_lab::{CounterexampleSearch, Found, Goal, SearchStatus};
+use dynamo_lab::goal::Goal;
+use dynamo_lab::search::{CounterexampleSearch, Found, SearchStatus};
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Action, Explain, Navigate, Select};
 use dynamo_session::shown::Shown;
 use dynamo_sim::explain::Question;
+use dynamo_sim::history::{Bookmark, PickName, Saved};
 use dynamo_sim::script::half_width;
 use dynamo_sim::swarm::FaultKind;
-use dynamo_sim::{Bookmark, PickName, Saved};
 use gloo_timers::callback::Timeout;
 
 use crate::kit::fields::{Field, on_submit, on_type};
@@ -60,7 +61,7 @@ type Running = Rc<RefCell<Option<Search>>>;
 
 /// The form, the progress and the result.
 #[component]
-pub fn FindCounterexample(props: &PanelProps) -> Html {
+pub(crate) fn FindCounterexample(props: &PanelProps) -> Html {
     let shown = &props.shown;
     let dispatch = &use_dispatch();
     let goal = Goal::StaleRead;

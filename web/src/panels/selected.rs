@@ -1,6 +1,6 @@
 //! The bar below a view or the log that names the selection, and offers what can be done with it.
 
-use dynamo_scene::Pick;
+use dynamo_scene::pick::Pick;
 use dynamo_scene::steps::purpose;
 use dynamo_session::shown::Shown;
 use dynamo_session::shown::phrase::Phrase;
@@ -11,7 +11,7 @@ use crate::parts::link;
 use crate::state::store::use_dispatch;
 
 /// The bar, if something is selected. With `has_details` it leads to the inspector.
-pub fn selection_bar(shown: &Shown, has_details: bool) -> Html {
+pub(crate) fn selection_bar(shown: &Shown, has_details: bool) -> Html {
     html! { if let Some(pick) = shown.pick.clone() { <Bar shown={shown.clone()} {pick} {has_details} /> } }
 }
 

@@ -9,10 +9,10 @@ use dynamo_session::commands::settings::{Values, help, is_live, matches};
 use dynamo_session::session::{Action, Input, Navigate, Replaying};
 use dynamo_session::shown::Shown;
 use dynamo_session::trace::timeouts::{Misfit, misfit};
-use dynamo_sim::Command;
 use dynamo_sim::script::{
-    Line, SETTINGS, Script, SettingGroup, SettingSpec, standard_term, unused_settings,
+    Line, SETTINGS, SettingGroup, SettingSpec, standard_term, unused_settings,
 };
+use dynamo_sim::{Command, Script};
 
 use crate::kit::fields::{Choice, Field, on_submit, on_type};
 use crate::kit::pane::pane;
@@ -45,7 +45,7 @@ const PRESETS: [(&str, [&str; 3]); 3] = [
 ];
 
 /// The settings as they are at the current moment.
-pub fn settings(shown: &Shown, dispatch: &Dispatch) -> Html {
+pub(crate) fn settings(shown: &Shown, dispatch: &Dispatch) -> Html {
     let session = dispatch.session();
     let run = shown.run.get();
     let is_step = |line: &Line| !matches!(line.command, Command::Set(_));

@@ -30,12 +30,12 @@ use crate::platform::release::use_site;
 use crate::state::store::{Dispatch, use_dispatch};
 use builder::Builder;
 use link::use_link;
-pub use practice::SharePractice;
+pub(crate) use practice::SharePractice;
 use subject::Subject;
 
 /// The props of [`Share`].
 #[derive(Clone, Properties)]
-pub struct ShareProps {
+pub(crate) struct ShareProps {
     /// The session that was shown when the dialog opened.
     pub session: Rc<Session>,
     /// The view that was beside the ring.
@@ -96,7 +96,7 @@ fn use_warnings(session: &Session, subject: &Subject) -> Vec<String> {
 
 /// The dialog for sharing a run.
 #[component]
-pub fn Share(props: &ShareProps) -> Html {
+pub(crate) fn Share(props: &ShareProps) -> Html {
     let dispatch = use_dispatch();
     let session = &props.session;
     let subject =

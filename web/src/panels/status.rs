@@ -22,7 +22,7 @@ const PADDING: usize = 2;
 
 /// Where a status is mounted. The page has two places, of which the window's size fills one.
 #[derive(Clone, Copy, PartialEq)]
-pub enum Place {
+pub(crate) enum Place {
     /// A card at the end of the controls.
     Column,
     /// A line below the stage.
@@ -33,7 +33,7 @@ pub enum Place {
 
 /// The props of [`ClusterStatus`].
 #[derive(PartialEq, Properties)]
-pub struct StatusProps {
+pub(crate) struct StatusProps {
     /// The status, if the session has one.
     pub status: Option<Rc<Status>>,
     /// Where it is mounted.
@@ -42,7 +42,7 @@ pub struct StatusProps {
 
 /// The status, if this is its place.
 #[component]
-pub fn ClusterStatus(StatusProps { status, place }: &StatusProps) -> Html {
+pub(crate) fn ClusterStatus(StatusProps { status, place }: &StatusProps) -> Html {
     let has_column = use_media(HAS_COLUMN);
     let is_its_place = match place {
         Place::Column => has_column,

@@ -1,8 +1,8 @@
 //! Explains a failed request whose timeouts are shorter than its round trips.
 
 use dynamo_session::shown::Shown;
-use dynamo_sim::EventId;
 use dynamo_sim::script::{SettingSpec, setting_name};
+use dynamo_sim::trace::EventId;
 use dynamo_sim::trace::timeouts::Advice;
 use itertools::Itertools;
 
@@ -11,7 +11,7 @@ use crate::kit::tag;
 
 /// The props of [`TimeoutHint`].
 #[derive(PartialEq, Properties)]
-pub struct TimeoutHintProps {
+pub(crate) struct TimeoutHintProps {
     /// The run at the current moment.
     pub shown: Shown,
     /// The event that started the request.
@@ -20,7 +20,7 @@ pub struct TimeoutHintProps {
 
 /// The timeouts that are too short for a request, with better values.
 #[component]
-pub fn TimeoutHint(TimeoutHintProps { shown, started }: &TimeoutHintProps) -> Html {
+pub(crate) fn TimeoutHint(TimeoutHintProps { shown, started }: &TimeoutHintProps) -> Html {
     let inputs = (shown.run.clone(), shown.view.settings.clone(), *started);
     let advice = use_memo(inputs, |(run, settings, started)| {
         Advice::of_request(settings, run.get().trace(), *started)

@@ -12,7 +12,8 @@ use dynamo_scene::words::instant;
 use dynamo_session::session::{Action, Branching};
 use dynamo_session::shown::health::{ADDED, Report, WHY_LATEST};
 use dynamo_session::trace::shared::SharedRun;
-use dynamo_sim::{EventId, Time, TraceEvent};
+use dynamo_sim::trace::EventId;
+use dynamo_sim::{Time, TraceEvent};
 
 use crate::adapters::files;
 use crate::kit::fields::use_select;
@@ -31,7 +32,7 @@ const LATEST: usize = 100;
 
 /// The props of [`Totals`].
 #[derive(PartialEq, Properties)]
-pub struct TotalsProps {
+pub(crate) struct TotalsProps {
     /// The health of the runs.
     pub report: Rc<Report>,
     /// False beside a histogram, which shows the latency of a single run.
@@ -41,7 +42,7 @@ pub struct TotalsProps {
 
 /// What clients have experienced so far.
 #[component]
-pub fn Totals(TotalsProps { report, has_latency }: &TotalsProps) -> Html {
+pub(crate) fn Totals(TotalsProps { report, has_latency }: &TotalsProps) -> Html {
     let dispatch = use_dispatch();
     let is_open = use_state_eq(|| false);
     let choose = {

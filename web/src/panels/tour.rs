@@ -21,7 +21,7 @@ use crate::state::surface::Surface;
 
 /// The props of [`Tour`].
 #[derive(PartialEq, Properties)]
-pub struct TourProps {
+pub(crate) struct TourProps {
     /// The run at the current moment.
     pub shown: Shown,
     /// The open chapter.
@@ -35,7 +35,7 @@ pub struct TourProps {
 
 /// The text beside the ring.
 #[component]
-pub fn Tour(TourProps { shown, chapter, is_playing, after }: &TourProps) -> Html {
+pub(crate) fn Tour(TourProps { shown, chapter, is_playing, after }: &TourProps) -> Html {
     let dispatch = use_dispatch();
     let session = dispatch.session();
     // While an action plays, the suggestion is about its result and does not change.
@@ -146,7 +146,7 @@ pub fn Tour(TourProps { shown, chapter, is_playing, after }: &TourProps) -> Html
 }
 
 /// A text with chips for its versions, and links for its terms.
-pub fn marked_up(shown: &Shown, text: &str) -> Html {
+pub(crate) fn marked_up(shown: &Shown, text: &str) -> Html {
     let text = unbroken(text);
     let drawn = |name: &str, has_value: bool| {
         let key = shown.focus.as_ref()?;

@@ -28,7 +28,7 @@ use crate::state::store::{Dispatch, use_dispatch};
 
 /// The props of [`Write`].
 #[derive(Clone, PartialEq, Properties)]
-pub struct WriteProps {
+pub(crate) struct WriteProps {
     /// The run at the current moment.
     pub shown: Shown,
     /// What follows the answer under More.
@@ -67,7 +67,7 @@ impl Piece {
 
 /// The state of the row of actions.
 #[derive(Clone, PartialEq)]
-pub struct Row {
+pub(crate) struct Row {
     /// What it has room for.
     pub(crate) bar: Bar,
     /// Whether More is open.
@@ -78,7 +78,7 @@ pub struct Row {
 
 /// The form for a put, a get or a delete, with the answer below.
 #[component]
-pub fn Write(props: &WriteProps) -> Html {
+pub(crate) fn Write(props: &WriteProps) -> Html {
     let dispatch = &use_dispatch();
     let turn = &props.shown.in_turn();
     let is_unfolded = use_state_eq(|| false);

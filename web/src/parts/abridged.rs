@@ -9,7 +9,7 @@ const START: usize = 12;
 
 /// The two parts of a value. Where room is short, the first is cut before the second.
 #[derive(Debug, PartialEq)]
-pub struct Abridged {
+pub(crate) struct Abridged {
     /// The start that a sibling also has.
     pub same: String,
     /// What follows it.
@@ -20,7 +20,7 @@ pub struct Abridged {
 
 impl Abridged {
     /// A value in about `most` characters.
-    pub fn of(value: &str, siblings: &[&str], most: usize) -> Abridged {
+    pub(crate) fn of(value: &str, siblings: &[&str], most: usize) -> Abridged {
         let shared = &value[..shared_start(value, siblings)];
         let back = |count| shared.char_indices().rev().nth(count).map_or(0, |(at, _)| at);
         let from = back(CONTEXT);

@@ -6,7 +6,7 @@ use dynamo_core::RequestId;
 use dynamo_session::commands::premise::Premise;
 use dynamo_session::commands::premise::choices::{Choice, Row, menu};
 use dynamo_session::session::Replaying;
-use dynamo_sim::Tree;
+use dynamo_sim::history::Tree;
 
 use crate::kit::hooks::{find, focus_first};
 use crate::kit::pane::reveal;
@@ -18,7 +18,7 @@ const MENU: &str = "Another setting";
 
 /// The props of [`Choices`].
 #[derive(PartialEq, Properties)]
-pub struct ChoicesProps {
+pub(crate) struct ChoicesProps {
     /// The request whose values are left out.
     pub request: RequestId,
     /// The choices depend on the script.
@@ -30,7 +30,7 @@ pub struct ChoicesProps {
 
 /// The menu's button, and its list once that is opened.
 #[component]
-pub fn Choices(ChoicesProps { request, tree, open }: &ChoicesProps) -> Html {
+pub(crate) fn Choices(ChoicesProps { request, tree, open }: &ChoicesProps) -> Html {
     let dispatch = use_dispatch();
     let state = use_state_eq(|| false);
     let is_open = *state;

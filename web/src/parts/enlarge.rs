@@ -8,7 +8,7 @@ use crate::state::store::Dispatch;
 
 /// The room that a panel can take, and whether it has it.
 #[derive(Clone, Copy, PartialEq)]
-pub enum Size {
+pub(crate) enum Size {
     /// The place of the ring.
     Stage(bool),
     /// The whole of a small window.
@@ -16,7 +16,7 @@ pub enum Size {
 }
 
 /// The button that changes this size.
-pub fn size_button(dispatch: &Dispatch, size: Size) -> Html {
+pub(crate) fn size_button(dispatch: &Dispatch, size: Size) -> Html {
     let (name, icon, action) = match size {
         Size::Stage(true) => ("Shrink this view", Icon::Shrink, Select::Enlarge(false)),
         Size::Stage(false) => ("Enlarge this view", Icon::Enlarge, Select::Enlarge(true)),

@@ -4,7 +4,7 @@ mod more_below;
 
 use std::rc::Rc;
 
-pub use more_below::MoreBelow;
+pub(crate) use more_below::MoreBelow;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 
@@ -37,7 +37,7 @@ fn bottom(selector: &str) -> Option<f64> {
 /// whether its problem is answered, whether it is over, whether a prediction was made, and the number
 /// of tips.
 #[hook]
-pub fn use_reading_place(text: &NodeRef, now: ((Rc<str>, usize, bool), bool, bool, usize)) {
+pub(crate) fn use_reading_place(text: &NodeRef, now: ((Rc<str>, usize, bool), bool, bool, usize)) {
     let (before, text) = (use_mut_ref(|| None), text.clone());
     use_effect_with(now, move |(step, is_over, ..)| {
         let is_new = before.replace(Some(step.clone())).as_ref() != Some(step);
@@ -55,14 +55,14 @@ pub fn use_reading_place(text: &NodeRef, now: ((Rc<str>, usize, bool), bool, boo
 
 /// The props of [`KeptInView`].
 #[derive(PartialEq, Properties)]
-pub struct KeptInViewProps {
+pub(crate) struct KeptInViewProps {
     /// The controls and their result.
     pub children: Html,
 }
 
 /// The controls of an exercise and their result, for which the panel makes room as they grow.
 #[component]
-pub fn KeptInView(KeptInViewProps { children }: &KeptInViewProps) -> Html {
+pub(crate) fn KeptInView(KeptInViewProps { children }: &KeptInViewProps) -> Html {
     let node = use_node_ref();
     let size = use_size(&node);
     use_effect_with(size, |_| {

@@ -10,7 +10,7 @@ use crate::words::SEE_AN_EXAMPLE;
 
 /// The props of [`Term`].
 #[derive(Clone, PartialEq, Properties)]
-pub struct TermProps {
+pub(crate) struct TermProps {
     /// The term as the text spells it.
     pub name: String,
     /// Renders its definition, which is plain text otherwise.
@@ -20,7 +20,7 @@ pub struct TermProps {
 
 /// A press explains the term, and a link opens a short run that shows it.
 #[component]
-pub fn Term(TermProps { name, render }: &TermProps) -> Html {
+pub(crate) fn Term(TermProps { name, render }: &TermProps) -> Html {
     // The next text may have another term in the same place, which must not appear open.
     let opened = use_state_eq(|| None::<String>);
     let is_open = opened.as_ref() == Some(name);

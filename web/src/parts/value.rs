@@ -24,7 +24,7 @@ const SHORT_SIBLING: usize = 24;
 
 /// How a version looks everywhere on the page.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Chip {
+pub(crate) struct Chip {
     /// Its letter, number or label.
     pub name: String,
     /// The class of its colour, if it has one.
@@ -35,7 +35,7 @@ pub struct Chip {
 
 impl Chip {
     /// The chip, with this after its name.
-    pub fn with(&self, content: Html) -> Html {
+    pub(crate) fn with(&self, content: Html) -> Html {
         let class = classes!("version", self.hue, self.is_hollow.then_some("is-hollow"));
         let title = format!(
             "Version {}{}",
@@ -46,12 +46,12 @@ impl Chip {
     }
 
     /// The chip with the value of a put.
-    pub fn with_put(&self, view: &View, put: RequestId, others: &[Value]) -> Html {
+    pub(crate) fn with_put(&self, view: &View, put: RequestId, others: &[Value]) -> Html {
         self.with_value(written(view, put).as_deref(), others)
     }
 
     /// The chip with an [`Abridged`] value.
-    pub fn with_typed(&self, text: &str, siblings: &[&str], most: usize) -> Html {
+    pub(crate) fn with_typed(&self, text: &str, siblings: &[&str], most: usize) -> Html {
         if is_own_label(&self.name, text) {
             return self.with(Html::default());
         }
@@ -68,7 +68,7 @@ impl Chip {
     }
 
     /// The chip with a value, or with the word for a tombstone. A long one keeps what `others` lack.
-    pub fn with_value(&self, value: Option<&str>, others: &[Value]) -> Html {
+    pub(crate) fn with_value(&self, value: Option<&str>, others: &[Value]) -> Html {
         if is_own_label(&self.name, value.unwrap_or_default()) {
             return self.with(Html::default());
         }
@@ -77,7 +77,7 @@ impl Chip {
 }
 
 /// A value, or the word for a tombstone.
-pub fn stored_value(of: Option<&str>, others: &[Value]) -> Html {
+pub(crate) fn stored_value(of: Option<&str>, others: &[Value]) -> Html {
     match of.filter(|text| text.chars().count() > SHORT || text.contains('\n')) {
         Some(text) => {
             let short = excerpt::of(text, others, &excerpt::within_characters(SHORT));
@@ -113,7 +113,7 @@ fn ShowAll(ShowAllProps { text, is_icon }: &ShowAllProps) -> Html {
 
 /// The props of [`FullValue`].
 #[derive(PartialEq, Properties)]
-pub struct FullValueProps {
+pub(crate) struct FullValueProps {
     /// The value.
     pub text: AttrValue,
     /// Closes the dialog.
@@ -122,7 +122,7 @@ pub struct FullValueProps {
 
 /// The dialog with the whole of a value.
 #[component]
-pub fn FullValue(FullValueProps { text, on_close }: &FullValueProps) -> Html {
+pub(crate) fn FullValue(FullValueProps { text, on_close }: &FullValueProps) -> Html {
     let status = use_state_eq(|| "");
     let copy = {
         let text = text.clone();

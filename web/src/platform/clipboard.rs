@@ -17,7 +17,7 @@ extern "C" {
 }
 
 /// Copies a text during a click, and reports whether the browser allowed it.
-pub fn copy(text: &str, then: impl FnOnce(bool) + 'static) {
+pub(crate) fn copy(text: &str, then: impl FnOnce(bool) + 'static) {
     // The command is deprecated, but it alone needs no permission from the page around an embed.
     if copy_by_command(text) {
         return then(true);

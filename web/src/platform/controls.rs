@@ -4,7 +4,7 @@ use itertools::Itertools;
 
 /// What a reader can do in an embed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Controls {
+pub(crate) enum Controls {
     /// Everything that free play has.
     All,
     /// Play, pause, go to a moment.
@@ -17,7 +17,7 @@ pub enum Controls {
 
 impl Controls {
     /// The value that a text stands for, if any, and a warning for each word that is no control.
-    pub fn parse(text: &str) -> (Option<Controls>, Vec<String>) {
+    pub(crate) fn parse(text: &str) -> (Option<Controls>, Vec<String>) {
         let keyword = match text.trim().to_ascii_lowercase().as_str() {
             "all" => Controls::All,
             "time" => Controls::Time,
@@ -53,8 +53,7 @@ fn unknown(name: &str) -> String {
 
 /// A control of free play that an embed can have by itself.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[expect(missing_docs, reason = "`texts` has what each is called")]
-pub enum Control {
+pub(crate) enum Control {
     Put,
     Get,
     Delete,
@@ -77,7 +76,7 @@ pub enum Control {
 
 impl Control {
     /// All controls. An embed's row has the request form first, and then the others in this order.
-    pub const ALL: [Control; 18] = {
+    pub(crate) const ALL: [Control; 18] = {
         use Control::*;
         [
             Put, Get, Delete, Key, Client, Crash, Partition, Conflict, N, R, W, Sloppy, AddKeys,
@@ -86,12 +85,12 @@ impl Control {
     };
 
     /// Its name in an address.
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         self.texts().0
     }
 
     /// Its name in Share.
-    pub fn label(self) -> &'static str {
+    pub(crate) fn label(self) -> &'static str {
         self.texts().1
     }
 
@@ -119,7 +118,7 @@ impl Control {
     }
 
     /// Whether it is an action, and no field or setting.
-    pub fn is_button(self) -> bool {
+    pub(crate) fn is_button(self) -> bool {
         use Control::*;
         matches!(
             self,
@@ -138,21 +137,21 @@ impl Control {
 
 /// Some controls.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct ControlSet(u32);
+pub(crate) struct ControlSet(u32);
 
 impl ControlSet {
     /// The set of these.
-    pub fn of(controls: &[Control]) -> ControlSet {
+    pub(crate) fn of(controls: &[Control]) -> ControlSet {
         controls.iter().fold(ControlSet::default(), |set, control| set.with(*control, true))
     }
 
     /// The same with a control, or else without it.
-    pub fn with(self, control: Control, is_included: bool) -> ControlSet {
+    pub(crate) fn with(self, control: Control, is_included: bool) -> ControlSet {
         ControlSet(if is_included { self.0 | control.bit() } else { self.0 & !control.bit() })
     }
 
     /// The same with the controls that these need, and without one that another includes.
-    pub fn completed(self) -> ControlSet {
+    pub(crate) fn completed(self) -> ControlSet {
         // A client can delete only what it has read.
         let has_get = self.has(Control::Get) || self.has(Control::Delete);
         // The experiment has its own button for keys, which puts them into one tree.
@@ -161,49 +160,49 @@ impl ControlSet {
     }
 
     /// Whether it includes a control.
-    pub fn has(self, control: Control) -> bool {
+    pub(crate) fn has(self, control: Control) -> bool {
         self.0 & control.bit() != 0
     }
 
     /// Whether it includes none.
-    pub fn is_empty(self) -> bool {
+    pub(crate) fn is_empty(self) -> bool {
         self.0 == 0
     }
 
     /// Whether one of them sends a request, whose result has to be shown.
-    pub fn has_request(self) -> bool {
+    pub(crate) fn has_request(self) -> bool {
         self.has(Control::Put) || self.can_read()
     }
 
     /// Whether one of them can return siblings, which have to be merged.
-    pub fn can_read(self) -> bool {
+    pub(crate) fn can_read(self) -> bool {
         self.has(Control::Get) || self.has(Control::Conflict)
     }
 
     /// Whether it is only the Merkle experiment, which shows nothing without the trees.
-    pub fn is_only_merkle(self) -> bool {
+    pub(crate) fn is_only_merkle(self) -> bool {
         self.completed() == ControlSet::of(&[Control::Merkle])
     }
 
     /// The control that a reader should try first: the first button of the row, or else its first
     /// setting.
-    pub fn leading(self) -> Option<Control> {
+    pub(crate) fn leading(self) -> Option<Control> {
         let mut actions = self.iter().filter(|it| !matches!(it, Control::Key | Control::Client));
         self.iter().find(|control| control.is_button()).or_else(|| actions.next())
     }
 
     /// Whether one of N, R and W can be set. That means little without the other two.
-    pub fn has_quorum(self) -> bool {
+    pub(crate) fn has_quorum(self) -> bool {
         self.has(Control::N) || self.has(Control::R) || self.has(Control::W)
     }
 
     /// Its controls, in the order of [`Control::ALL`].
-    pub fn iter(self) -> impl Iterator<Item = Control> {
+    pub(crate) fn iter(self) -> impl Iterator<Item = Control> {
         Control::ALL.into_iter().filter(move |control| self.has(*control))
     }
 
     /// Its text in an address.
-    pub fn list(self) -> String {
+    pub(crate) fn list(self) -> String {
         self.iter().map(Control::name).join(",")
     }
 }

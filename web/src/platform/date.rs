@@ -13,7 +13,7 @@ thread_local! {
 }
 
 /// " · today, 14:05" or " · 3 December 2026, 14:05". Seconds tell apart runs with the same steps.
-pub fn after_dot(millis: u64, has_seconds: bool) -> String {
+pub(crate) fn after_dot(millis: u64, has_seconds: bool) -> String {
     let then = Date::new(&(millis as f64).into());
     let day = |date: &Date| DAY.with(|it| it.call1(it, date).ok()?.as_string());
     let Some(name) = day(&then).filter(|_| millis > 0) else { return String::new() };

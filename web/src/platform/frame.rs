@@ -13,15 +13,15 @@ use crate::kit::hooks::use_window_event;
 use crate::platform::location::hash;
 
 /// The `name` of the iframe in which Share shows an embed to its author.
-pub const PREVIEW: &str = "dynamo-preview";
+pub(crate) const PREVIEW: &str = "dynamo-preview";
 
 /// Whether this page is in that iframe.
-pub fn is_preview() -> bool {
+pub(crate) fn is_preview() -> bool {
     window().name().is_ok_and(|name| name == PREVIEW)
 }
 
 /// The author's text in the fragment, such as that of `description=`.
-pub fn text_option(name: &str) -> Option<String> {
+pub(crate) fn text_option(name: &str) -> Option<String> {
     let hash = hash();
     let text = hash.split(['#', '&']).find_map(|it| it.strip_prefix(name)?.strip_prefix('='))?;
     let text = js_sys::decode_uri_component(text).map_or_else(|_| text.into(), String::from);
@@ -29,7 +29,7 @@ pub fn text_option(name: &str) -> Option<String> {
 }
 
 /// A plain object with these fields.
-pub fn object(fields: &[(&str, JsValue)]) -> JsValue {
+pub(crate) fn object(fields: &[(&str, JsValue)]) -> JsValue {
     let object = Object::new();
     for (name, value) in fields {
         // A new object takes every field.
@@ -39,18 +39,18 @@ pub fn object(fields: &[(&str, JsValue)]) -> JsValue {
 }
 
 /// A field of an object; undefined if it has none.
-pub fn field(object: &JsValue, name: &str) -> JsValue {
+pub(crate) fn field(object: &JsValue, name: &str) -> JsValue {
     Reflect::get(object, &JsValue::from_str(name)).unwrap_or_default()
 }
 
 /// A field that is a whole number.
-pub fn number(object: &JsValue, name: &str) -> Option<usize> {
+pub(crate) fn number(object: &JsValue, name: &str) -> Option<usize> {
     let number = field(object, name).as_f64()?;
     (number.fract() == 0.0 && (0.0..1e6).contains(&number)).then_some(number as usize)
 }
 
 /// Sends a message to the page around this one. Any page may read it: it says nothing about anybody.
-pub fn tell(fields: &[(&str, JsValue)]) {
+pub(crate) fn tell(fields: &[(&str, JsValue)]) {
     if let Some(parent) = window().parent().ok().flatten().filter(|parent| *parent != window()) {
         // If the parent page cannot be reached, the frame works without it.
         let _ = parent.post_message(&object(fields), "*");
@@ -58,7 +58,7 @@ pub fn tell(fields: &[(&str, JsValue)]) {
 }
 
 /// A new id for a message, so that its answer can be told from others.
-pub fn message_id() -> JsValue {
+pub(crate) fn message_id() -> JsValue {
     thread_local! {
         static COUNT: Cell<u32> = const { Cell::new(0) };
     }
@@ -68,7 +68,7 @@ pub fn message_id() -> JsValue {
 
 /// Calls back with every message of the page around this one. Messages of others are ignored.
 #[hook]
-pub fn use_messages(then: impl Fn(JsValue) + 'static) {
+pub(crate) fn use_messages(then: impl Fn(JsValue) + 'static) {
     use_window_event("message", move |event| {
         let Some(event) = event.dyn_ref::<MessageEvent>() else { return };
         let parent = window().parent().ok().flatten().map(JsValue::from);

@@ -17,39 +17,39 @@ fn query() -> Option<UrlSearchParams> {
 }
 
 /// The query parameters. One without a value has an empty string.
-pub fn parameters() -> Vec<(String, String)> {
+pub(crate) fn parameters() -> Vec<(String, String)> {
     let entries = query().into_iter().flat_map(|query| query.entries()).flatten();
     let pair = |entry: Array| Some((entry.get(0).as_string()?, entry.get(1).as_string()?));
     entries.filter_map(|entry| pair(entry.into())).collect()
 }
 
 /// The value of one query parameter.
-pub fn parameter(name: &str) -> Option<String> {
+pub(crate) fn parameter(name: &str) -> Option<String> {
     query()?.get(name)
 }
 
 /// Whether the page is in a frame of another page: `?embed`.
-pub fn is_embedded() -> bool {
+pub(crate) fn is_embedded() -> bool {
     parameter("embed").is_some()
 }
 
 /// The query parameter of a page that was opened from a graded activity.
-pub const UNGRADED: &str = "ungraded";
+pub(crate) const UNGRADED: &str = "ungraded";
 
 /// Whether this page has that parameter.
-pub fn is_ungraded() -> bool {
+pub(crate) fn is_ungraded() -> bool {
     parameter(UNGRADED).is_some()
 }
 
 /// Whether the page is part of a site, and not a single file.
-pub fn is_hosted() -> bool {
+pub(crate) fn is_hosted() -> bool {
     let program = gloo_utils::document().query_selector("meta[name=program][data-wasm$=wasm]");
     program.is_ok_and(|tag| tag.is_some())
 }
 
 /// The form in which the page is shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Form {
+pub(crate) enum Form {
     /// The whole playground.
     Page,
     /// The stage and its controls, for a frame in another page.
@@ -60,7 +60,7 @@ pub enum Form {
 
 impl Form {
     /// The form that the address asks for.
-    pub fn of_the_address() -> Self {
+    pub(crate) fn of_the_address() -> Self {
         match () {
             () if is_embedded() => Form::Embed,
             () if parameter("print").is_some() => Form::Paper,
@@ -70,12 +70,12 @@ impl Form {
 }
 
 /// The part of the address from the `#` on, without the damage that a link takes on its way.
-pub fn hash() -> String {
+pub(crate) fn hash() -> String {
     repaired().hash
 }
 
 /// The same, with the parts that had to be left out.
-pub fn repaired() -> Repaired {
+pub(crate) fn repaired() -> Repaired {
     thread_local! {
         /// The last hash and its repair, which may have to unpack a script.
         static LAST: RefCell<(String, Repaired)> = RefCell::default();
@@ -91,13 +91,13 @@ pub fn repaired() -> Repaired {
 }
 
 /// The URL without query and fragment.
-pub fn base() -> String {
+pub(crate) fn base() -> String {
     let text = |part: Result<String, _>| part.unwrap_or_default();
     location().map(|it| text(it.origin()) + &text(it.pathname())).unwrap_or_default()
 }
 
 /// The lesson that this page was packaged with, or the URL fragment of its practice set. It takes the
 /// place of an empty hash.
-pub fn packaged_lesson() -> Option<String> {
+pub(crate) fn packaged_lesson() -> Option<String> {
     gloo_utils::document().query_selector("meta[name=lesson]").ok()??.get_attribute("content")
 }

@@ -6,29 +6,29 @@ use yew::prelude::*;
 use crate::platform::location::{is_embedded, is_hosted};
 
 /// The address of a section such as `embedding.html#iframe`, if this copy has a manual.
-pub fn address(section: &str) -> Option<String> {
+pub(crate) fn address(section: &str) -> Option<String> {
     let tag = gloo_utils::document().query_selector("link[rel=help]").ok()??;
     Some(tag.get_attribute("href")? + section)
 }
 
 /// A link to such a section, or nothing.
-pub fn link(section: &'static str, text: &'static str) -> Html {
+pub(crate) fn link(section: &'static str, text: &'static str) -> Html {
     let Some(href) = address(section) else { return Html::default() };
     html! { <p class="manual-link"><a {href} target="_blank">{ text }</a></p> }
 }
 
 /// Whether this copy has the article. A single file has nothing beside it.
-pub fn has_article() -> bool {
+pub(crate) fn has_article() -> bool {
     is_hosted()
 }
 
 /// A link to the start of the article, if this copy has it.
-pub fn article(class: &'static str) -> Option<Html> {
+pub(crate) fn article(class: &'static str) -> Option<Html> {
     has_article().then(|| article_link(class, "", "Read how Dynamo works".into()))
 }
 
 /// A link to a fragment of the article.
-pub fn article_link(class: &'static str, fragment: &str, content: Html) -> Html {
+pub(crate) fn article_link(class: &'static str, fragment: &str, content: Html) -> Html {
     // An embed would have no way back.
     let target = is_embedded().then_some("_blank");
     html! {

@@ -13,13 +13,13 @@ const ATTRIBUTE: &str = "data-presenting";
 const EVENT: &str = "dynamo:presenting";
 
 /// Whether the page shows only the stage, its caption and a lesson's slide.
-pub fn is_on() -> bool {
+pub(crate) fn is_on() -> bool {
     document_element().has_attribute(ATTRIBUTE)
 }
 
 /// Like [`is_on`], but renders the component again when that changes.
 #[hook]
-pub fn use_presenting() -> bool {
+pub(crate) fn use_presenting() -> bool {
     let render = use_force_update();
     use_window_event(EVENT, move |_| render.force_update());
     is_on()
@@ -27,7 +27,7 @@ pub fn use_presenting() -> bool {
 
 /// Who presents in this window. An embed may be graded, unless it is on a slide. On the full page,
 /// the session tells a teacher from a guest.
-pub fn presenter() -> Presenter {
+pub(crate) fn presenter() -> Presenter {
     match is_embedded() {
         false => Presenter::Teacher,
         true if parameter("clicker").is_some() => Presenter::Speaker,
@@ -36,13 +36,13 @@ pub fn presenter() -> Presenter {
 }
 
 /// Changes only the layout. The focus stays where it is, such as in the deck around an embed.
-pub fn set_layout(on: bool) {
+pub(crate) fn set_layout(on: bool) {
     let _ = document_element().toggle_attribute_with_force(ATTRIBUTE, on);
     let _ = Event::new(EVENT).map(|event| window().dispatch_event(&event));
 }
 
 /// Enters or leaves the view. Where full screen is not allowed, it fills the window or the frame.
-pub fn set(on: bool) {
+pub(crate) fn set(on: bool) {
     let root = document_element();
     set_layout(on);
     // Not every time bar has Present.
@@ -60,14 +60,14 @@ pub fn set(on: bool) {
 }
 
 /// Returns to the window or the frame.
-pub fn leave_full_screen() {
+pub(crate) fn leave_full_screen() {
     if document().fullscreen_element().is_some() {
         document().exit_fullscreen();
     }
 }
 
 /// Leaves the view when the browser leaves full screen.
-pub fn follow_browser() {
+pub(crate) fn follow_browser() {
     if is_on() && document().fullscreen_element().is_none() {
         set(false);
     }

@@ -10,13 +10,13 @@ const CHAPTERS: &str = "chapters";
 const STOPS: &str = "chapter-stops";
 
 /// The stored progress.
-pub fn read() -> Progress {
+pub(crate) fn read() -> Progress {
     let text = |name| storage::read(name).unwrap_or_default();
     Progress { lessons: text(LESSONS), chapters: text(CHAPTERS), stops: text(STOPS) }
 }
 
 /// Changes the stored progress.
-pub fn change(change: &dyn Fn(&mut Progress)) {
+pub(crate) fn change(change: &dyn Fn(&mut Progress)) {
     let old = read();
     let mut new = old.clone();
     change(&mut new);
@@ -32,11 +32,11 @@ pub fn change(change: &dyn Fn(&mut Progress)) {
 }
 
 /// Stores that the reader plays freely.
-pub fn leave() {
+pub(crate) fn leave() {
     change(&Progress::leave);
 }
 
 /// Forgets all progress.
-pub fn forget() {
+pub(crate) fn forget() {
     change(&|progress| *progress = Progress::default());
 }

@@ -11,7 +11,7 @@ use crate::platform::theme::Theme;
 
 /// The options that decide what the page offers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Query {
+pub(crate) struct Query {
     /// The form in which the page is shown.
     pub form: Form,
     /// Whether the page is a file that was exported for one lesson or practice set.
@@ -41,12 +41,12 @@ fn opens_free_play() -> bool {
 
 impl Query {
     /// That of this window. It is read once, because a new query loads the page again.
-    pub fn current() -> Query {
+    pub(crate) fn current() -> Query {
         CURRENT.get()
     }
 
     /// Notes that the host has given its embed another fragment, which does not load it again.
-    pub fn follow_fragment() {
+    pub(crate) fn follow_fragment() {
         CURRENT.set(Query { opens_free_play: opens_free_play(), ..CURRENT.get() });
     }
 
@@ -67,7 +67,7 @@ impl Query {
     }
 
     /// The options among these parameters, and a warning for each parameter that is none.
-    pub fn parse(form: Form, parameters: &[(String, String)]) -> (Query, Vec<String>) {
+    pub(crate) fn parse(form: Form, parameters: &[(String, String)]) -> (Query, Vec<String>) {
         let has = |option: &str| parameters.iter().any(|(name, _)| name == option);
         let mut query = Query {
             form,

@@ -31,7 +31,7 @@ extern "C" {
 }
 
 /// Where a shared link leads.
-pub struct Site {
+pub(crate) struct Site {
     /// The URL without query and fragment.
     pub address: String,
     /// Whether the server may yet confirm a permanent one.
@@ -41,7 +41,7 @@ pub struct Site {
 /// The address of this page. If it `should_last`, that is the version's directory where the site has
 /// one.
 #[hook]
-pub fn use_site(should_last: bool) -> Site {
+pub(crate) fn use_site(should_last: bool) -> Site {
     let exists = use_state_eq(|| EXISTS.get());
     let directory = if should_last { possible_directory() } else { None };
     let unconfirmed = directory.clone().filter(|_| exists.is_none());

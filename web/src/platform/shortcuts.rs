@@ -14,18 +14,18 @@ thread_local! {
 }
 
 /// Whether a character alone is a shortcut. Speech input types them by accident (WCAG 2.1.4).
-pub fn are_on() -> bool {
+pub(crate) fn are_on() -> bool {
     ARE_ON.get()
 }
 
 /// Turns those shortcuts on or off on this device.
-pub fn set(on: bool) {
+pub(crate) fn set(on: bool) {
     ARE_ON.set(on);
     storage::keep(STORED, if on { "on" } else { "off" });
 }
 
 /// The name of a key, or its Latin character in lower case. Empty if it must not act as a shortcut.
-pub fn key(event: &KeyboardEvent) -> String {
+pub(crate) fn key(event: &KeyboardEvent) -> String {
     let key = latin(event.key(), &event.code());
     let is_modified = event.ctrl_key() && !event.alt_key() || event.meta_key();
     // An embed has no switch, so its characters act only on the simulation's own controls.

@@ -8,12 +8,12 @@ static ROOM: Cell<Option<(f64, f64)>> = const { Cell::new(None) };
 }
 
 /// Its width and height, once a stage has been measured.
-pub fn get() -> Option<(f64, f64)> {
+pub(crate) fn get() -> Option<(f64, f64)> {
     ROOM.get()
 }
 
 /// Notes a size of the stage.
-pub fn note(size: (f64, f64)) {
+pub(crate) fn note(size: (f64, f64)) {
     let area = |(width, height): (f64, f64)| width * height;
     if get().is_none_or(|room| area(room) < area(size)) {
         ROOM.set(Some(size));
@@ -21,6 +21,6 @@ pub fn note(size: (f64, f64)) {
 }
 
 /// Starts again, because the window or its arrangement has changed.
-pub fn forget() {
+pub(crate) fn forget() {
     ROOM.set(None);
 }

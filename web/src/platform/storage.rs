@@ -15,33 +15,33 @@ thread_local! {
 }
 
 /// Local or session storage. If it is blocked, it is empty and refuses every write.
-pub struct Area {
+pub(crate) struct Area {
     storage: Option<Storage>,
     prefix: &'static str,
 }
 
 impl Area {
     /// The storage that all tabs share.
-    pub fn browser() -> Area {
+    pub(crate) fn browser() -> Area {
         let window = web_sys::window().filter(|_| !location::is_embedded());
         Area { storage: window.and_then(|it| it.local_storage().ok()?), prefix: PREFIX }
     }
 
     /// The storage that lasts as long as this tab.
-    pub fn tab() -> Area {
+    pub(crate) fn tab() -> Area {
         let window = web_sys::window().filter(|_| !location::is_embedded());
         Area { storage: window.and_then(|it| it.session_storage().ok()?), prefix: PREFIX }
     }
 
     /// The storage that all tabs share, which an embed has too. In a frame, the browser gives each
     /// course's site one of its own.
-    pub fn homework() -> Area {
+    pub(crate) fn homework() -> Area {
         let storage = web_sys::window().and_then(|window| window.local_storage().ok()?);
         Area { storage, prefix: PREFIX }
     }
 
     /// This tab's storage. Embeds have a part of their own, because the page around them may be ours.
-    pub fn homework_of_tab() -> Area {
+    pub(crate) fn homework_of_tab() -> Area {
         let storage = web_sys::window().and_then(|window| window.session_storage().ok()?);
         Area { storage, prefix: if location::is_embedded() { EMBED_PREFIX } else { PREFIX } }
     }
@@ -51,51 +51,51 @@ impl Area {
     }
 
     /// The names of all texts.
-    pub fn names(&self) -> Vec<String> {
+    pub(crate) fn names(&self) -> Vec<String> {
         let keys = self.storage.iter().flat_map(|it| js_sys::Object::keys(it));
         keys.filter_map(|it| Some(it.as_string()?.strip_prefix(self.prefix)?.into())).collect()
     }
 
     /// The text that is stored under a name.
-    pub fn read(&self, name: &str) -> Option<String> {
+    pub(crate) fn read(&self, name: &str) -> Option<String> {
         self.storage.as_ref()?.get_item(&self.key(name)).ok()?
     }
 
     /// Stores a text. If the browser refuses, it returns false and the old text stays.
-    pub fn write(&self, name: &str, text: &str) -> bool {
+    pub(crate) fn write(&self, name: &str, text: &str) -> bool {
         self.storage.as_ref().is_some_and(|it| it.set_item(&self.key(name), text).is_ok())
     }
 
     /// Removes a text.
-    pub fn remove(&self, name: &str) {
+    pub(crate) fn remove(&self, name: &str) {
         self.storage.iter().for_each(|it| _ = it.remove_item(&self.key(name)));
     }
 }
 
 /// The text that is stored under a name.
-pub fn read(name: &str) -> Option<String> {
+pub(crate) fn read(name: &str) -> Option<String> {
     Area::browser().read(name)
 }
 
 /// Stores a text under a name, if the browser allows it.
-pub fn keep(name: &str, text: &str) {
+pub(crate) fn keep(name: &str, text: &str) {
     if !Area::browser().write(name, text) {
         HAS_REFUSED.set(true);
     }
 }
 
 /// Whether the browser has refused to [`keep`] a text since this was last asked.
-pub fn take_refusal() -> bool {
+pub(crate) fn take_refusal() -> bool {
     HAS_REFUSED.take()
 }
 
 /// The text that is stored under a name for this tab.
-pub fn read_here(name: &str) -> Option<String> {
+pub(crate) fn read_here(name: &str) -> Option<String> {
     Area::tab().read(name)
 }
 
 /// Stores a text under a name for this tab, or else removes the one that is out of date.
-pub fn keep_here(name: &str, text: &str) {
+pub(crate) fn keep_here(name: &str, text: &str) {
     let area = Area::tab();
     if !area.write(name, text) {
         area.remove(name);

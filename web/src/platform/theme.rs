@@ -5,7 +5,7 @@ use crate::platform::{location, storage};
 
 /// A colour theme.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Theme {
+pub(crate) enum Theme {
     /// As the system has it.
     System,
     /// Dark text on a light background.
@@ -18,10 +18,10 @@ const NAME: &str = "theme";
 
 impl Theme {
     /// The choices.
-    pub const ALL: [Theme; 3] = [Theme::System, Theme::Light, Theme::Dark];
+    pub(crate) const ALL: [Theme; 3] = [Theme::System, Theme::Light, Theme::Dark];
 
     /// Its name, also in the attribute of the document.
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         match self {
             Theme::System => "system",
             Theme::Light => "light",
@@ -30,12 +30,12 @@ impl Theme {
     }
 
     /// The theme with this name.
-    pub fn named(name: &str) -> Option<Theme> {
+    pub(crate) fn named(name: &str) -> Option<Theme> {
         Theme::ALL.into_iter().find(|theme| theme.name() == name)
     }
 
     /// Its label in the list of themes.
-    pub fn label(self) -> &'static str {
+    pub(crate) fn label(self) -> &'static str {
         match self {
             Theme::System => "system",
             Theme::Light => "light",
@@ -62,7 +62,7 @@ impl Theme {
 /// The theme of the address, else the chosen one. Applies it to the document, and stores it if the
 /// browser allows that.
 #[hook]
-pub fn use_theme() -> UseStateHandle<Theme> {
+pub(crate) fn use_theme() -> UseStateHandle<Theme> {
     let remembered = || storage::read(NAME).and_then(|name| Theme::named(&name));
     let theme = use_state_eq(|| Theme::from_url().or_else(remembered).unwrap_or(Theme::System));
     use_effect_with(*theme, |chosen| {
@@ -76,7 +76,7 @@ pub fn use_theme() -> UseStateHandle<Theme> {
 }
 
 /// The value of a colour of `tokens.css`, such as `--ink`, in the current theme.
-pub fn colour(name: &str) -> String {
+pub(crate) fn colour(name: &str) -> String {
     let style = gloo_utils::window().get_computed_style(&gloo_utils::document_element());
     style.ok().flatten().and_then(|it| it.get_property_value(name).ok()).unwrap_or_default()
 }

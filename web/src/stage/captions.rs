@@ -5,7 +5,7 @@ use dynamo_session::selection::Mode;
 use dynamo_session::session::Session;
 use dynamo_session::shown::log::Entry;
 use dynamo_session::shown::{Shown, trees};
-use dynamo_sim::EventId;
+use dynamo_sim::trace::EventId;
 use yew::prelude::*;
 
 use super::layers::is_same_period;
@@ -18,7 +18,7 @@ const LONG: usize = 80;
 
 /// The props of [`Captions`].
 #[derive(Clone, Properties)]
-pub struct CaptionsProps {
+pub(crate) struct CaptionsProps {
     /// The run at the current moment.
     pub shown: Shown,
     /// The record whose caption is shown in place of the newest one.
@@ -53,7 +53,7 @@ impl PartialEq for CaptionsProps {
 
 /// One sentence about what is happening.
 #[component]
-pub fn Captions(
+pub(crate) fn Captions(
     CaptionsProps { shown, held, playing, is_paced, fixed, advice }: &CaptionsProps,
 ) -> Html {
     // Without a schedule, the counts in the captions of the other modes change all the time.
@@ -65,7 +65,7 @@ pub fn Captions(
 
 /// Whether a slide asks for a prediction. The caption is then that of the slide before, and one such
 /// as "C conflicts with B" would answer the question.
-pub fn is_withheld(session: &Session) -> bool {
+pub(crate) fn is_withheld(session: &Session) -> bool {
     session.is_lecture() && session.awaits_prediction()
 }
 
@@ -107,7 +107,7 @@ fn Sentence(CaptionsProps { shown, held, fixed, advice, .. }: &CaptionsProps) ->
 
 /// What the announcer says of the run: during playback the end of each step, and otherwise the
 /// caption or the single event that the user has stopped at. `is_busy` makes it wait for a result.
-pub fn narration(session: &Session, shown: &Shown, is_busy: bool) -> Html {
+pub(crate) fn narration(session: &Session, shown: &Shown, is_busy: bool) -> Html {
     let (run, view, steps) = (&shown.run, &shown.view, &shown.run.index().steps);
     let (count, held) = (steps.over(view.moment), session.caption());
     let last = steps.all()[..count].last();

@@ -4,7 +4,8 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use dynamo_core::NodeId;
-use dynamo_scene::{Pick, Touch};
+use dynamo_scene::pick::Pick;
+use dynamo_scene::shape::Touch;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::session::{Action, Select};
 use dynamo_session::shown::sight::{Frame, Sight};
@@ -25,7 +26,7 @@ use crate::state::store::Dispatch;
 
 /// The stage as it was last drawn, and the receivers of what is done on it.
 #[derive(Clone)]
-pub struct Gestures {
+pub(crate) struct Gestures {
     pub sight: Sight,
     pub frame: Frame,
     pub hand: Hand,
@@ -42,24 +43,24 @@ pub struct Gestures {
 
 /// The button Merge. Free play, an exercise and a figure each decide whether to offer it, and the
 /// label of a conflict follows them.
-pub fn merge_button() -> Option<HtmlElement> {
+pub(crate) fn merge_button() -> Option<HtmlElement> {
     find("#merge-open").map(JsCast::unchecked_into)
 }
 
 impl Gestures {
     /// A callback that passes its event to one of the methods below.
-    pub fn on<E: 'static>(self: &Rc<Self>, handle: fn(&Gestures, E)) -> Callback<E> {
+    pub(crate) fn on<E: 'static>(self: &Rc<Self>, handle: fn(&Gestures, E)) -> Callback<E> {
         let gestures = self.clone();
         Callback::from(move |event| handle(&gestures, event))
     }
 
-    pub fn pointer_down(&self, event: PointerEvent) {
+    pub(crate) fn pointer_down(&self, event: PointerEvent) {
         if event.is_primary() && event.button() == 0 {
             self.press.replace(Press::begin(&event, self.field.cast(), &self.sight, self.frame));
         }
     }
 
-    pub fn pointer_move(&self, event: PointerEvent) {
+    pub(crate) fn pointer_move(&self, event: PointerEvent) {
         let mut press = self.press.borrow_mut();
         let Some(press) = press.as_mut() else { return };
         let Some(field) = self.field.cast::<Element>() else { return };
@@ -72,7 +73,7 @@ impl Gestures {
         }
     }
 
-    pub fn pointer_up(&self, _: PointerEvent) {
+    pub(crate) fn pointer_up(&self, _: PointerEvent) {
         let Some(press) = self.press.take() else { return };
         if !press.line.is_empty() {
             self.hand.finish(&self.sight, &press.line);
@@ -81,12 +82,12 @@ impl Gestures {
         }
     }
 
-    pub fn pointer_cancel(&self, _: PointerEvent) {
+    pub(crate) fn pointer_cancel(&self, _: PointerEvent) {
         self.press.take();
         self.hand.rest();
     }
 
-    pub fn click(&self, event: MouseEvent) {
+    pub(crate) fn click(&self, event: MouseEvent) {
         // Pointer clicks were handled when the pointer went up. This click comes from a screen reader
         // or a script.
         if event.detail() == 0
@@ -96,7 +97,7 @@ impl Gestures {
         }
     }
 
-    pub fn key_down(&self, event: KeyboardEvent) {
+    pub(crate) fn key_down(&self, event: KeyboardEvent) {
         if event.ctrl_key() || event.meta_key() || event.alt_key() {
             return;
         }

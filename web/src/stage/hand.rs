@@ -5,9 +5,9 @@ use std::rc::Rc;
 
 use dynamo_core::Endpoint;
 use dynamo_scene::layout::Size;
-use dynamo_scene::shape::Point;
-use dynamo_scene::stage::{knife, lasso, marks};
-use dynamo_scene::{Item, Knife, Lasso, NoCut, Pick, Shape, Stops, Touch, cut_off};
+use dynamo_scene::pick::Pick;
+use dynamo_scene::shape::{Item, Point, Shape, Touch};
+use dynamo_scene::stage::{Knife, Lasso, NoCut, Stops, cut_off, knife, lasso, marks};
 use dynamo_session::shown::sight::Sight;
 use dynamo_sim::script::Cut;
 use dynamo_sim::{Command, View};
@@ -20,7 +20,7 @@ use crate::words::hand as words;
 
 /// The state of cutting by hand, and its callbacks.
 #[derive(Clone, PartialEq)]
-pub struct Hand {
+pub(crate) struct Hand {
     /// The line that is being drawn; empty if there is none.
     pub stroke: UseStateHandle<Vec<Point>>,
     /// Whether marking is on: a press marks a node or client, and a finger draws instead of
@@ -36,7 +36,7 @@ pub struct Hand {
 
 /// Cutting by hand on one stage.
 #[hook]
-pub fn use_hand(
+pub(crate) fn use_hand(
     is_out: bool,
     size: Size,
     on_cutting: Callback<bool>,
@@ -80,17 +80,17 @@ fn meaning(view: &View, size: Size, line: &[Point]) -> Stroke {
 
 impl Hand {
     /// Ends marking.
-    pub fn put_away(&self) {
+    pub(crate) fn put_away(&self) {
         self.on_cutting.emit(false);
     }
 
     /// Discards the line that is being drawn.
-    pub fn rest(&self) {
+    pub(crate) fn rest(&self) {
         self.stroke.set(Vec::new());
     }
 
     /// Marks a node or client, or removes the mark. Returns false for anything else.
-    pub fn mark(&self, view: &View, touch: Option<&Touch>) -> bool {
+    pub(crate) fn mark(&self, view: &View, touch: Option<&Touch>) -> bool {
         let pressed = match touch {
             Some(Touch::Pick(Pick::Node(node))) => Endpoint::Node(*node),
             Some(Touch::Pick(Pick::Client(client))) => Endpoint::Client(*client),
@@ -108,7 +108,7 @@ impl Hand {
     }
 
     /// Cuts off the marked nodes and clients.
-    pub fn cut_marked(&self, view: &View) {
+    pub(crate) fn cut_marked(&self, view: &View) {
         match self.marked.is_empty() {
             true => self.said.set(words::marked(view, &[])),
             false => self.cut(view, &self.marked),
@@ -116,7 +116,7 @@ impl Hand {
     }
 
     /// Cuts the network as the finished line shows.
-    pub fn finish(&self, sight: &Sight, line: &[Point]) {
+    pub(crate) fn finish(&self, sight: &Sight, line: &[Point]) {
         let view = &sight.view;
         self.rest();
         match meaning(&sight.drawn(), self.size, line) {
@@ -159,7 +159,7 @@ impl Hand {
     }
 
     /// The line that is being drawn, and marks on what it would cut off.
-    pub fn preview(&self, view: &View) -> Html {
+    pub(crate) fn preview(&self, view: &View) -> Html {
         let mut items = marks(view, self.size, &self.marked);
         match (meaning(view, self.size, &self.stroke), self.stroke.first(), self.stroke.last()) {
             (Stroke::Across(knife), ..) => items = knife.preview(view),
@@ -175,7 +175,7 @@ impl Hand {
 }
 
 /// The buttons for marking, above the ring.
-pub fn hand_bar(view: &Rc<View>, hand: &Hand) -> Html {
+pub(crate) fn hand_bar(view: &Rc<View>, hand: &Hand) -> Html {
     let name = |of: Stops| words::STOPS.iter().find(|it| it.0 == of).map_or("", |it| it.1);
     let on_choose = {
         let stops = hand.stops.clone();

@@ -1,7 +1,8 @@
 //! Decides what a press on the stage asks for. It needs no browser.
 
 use dynamo_core::Key;
-use dynamo_scene::{Pick, Touch};
+use dynamo_scene::pick::Pick;
+use dynamo_scene::shape::Touch;
 use dynamo_session::selection::Mode;
 use dynamo_session::shown::sight::Sight;
 use dynamo_session::trace::hold;
@@ -11,7 +12,7 @@ use super::pointer::Button;
 
 /// What a press asks for.
 #[derive(Debug, PartialEq)]
-pub enum Intent {
+pub(crate) enum Intent {
     Select(Pick),
     Deselect,
     /// Makes this the key that the picture is about.
@@ -30,7 +31,11 @@ pub enum Intent {
 impl Intent {
     /// That of a press on an item, or on one of its buttons. Without either, it was on empty space.
     /// A button whose message has moved on asks for nothing.
-    pub fn of(sight: &Sight, touch: Option<Touch>, button: Option<Button>) -> Option<Intent> {
+    pub(crate) fn of(
+        sight: &Sight,
+        touch: Option<Touch>,
+        button: Option<Button>,
+    ) -> Option<Intent> {
         let view = &sight.view;
         Some(match (touch, button) {
             (_, Some(Button::Scale)) => Intent::ToggleScale,

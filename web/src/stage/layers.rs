@@ -5,8 +5,8 @@ use std::mem::take;
 use std::rc::Rc;
 
 use dynamo_scene::layout::Size;
-use dynamo_scene::stage::{Geometry, Trail};
-use dynamo_scene::{Item, Layer, is_crowd, is_same_ring};
+use dynamo_scene::shape::Item;
+use dynamo_scene::stage::{Geometry, Layer, Trail, is_crowd, is_same_ring};
 use dynamo_session::selection::Mode;
 use dynamo_session::shown::sight::{Frame, Sight};
 use dynamo_sim::View;
@@ -16,7 +16,7 @@ use crate::kit::shapes::elements;
 
 /// The props of [`Layers`].
 #[derive(PartialEq, Properties)]
-pub struct LayersProps {
+pub(crate) struct LayersProps {
     /// What is drawn.
     pub sight: Sight,
     /// Where it is drawn.
@@ -49,7 +49,7 @@ struct Kept {
 
 /// All layers, from the back to the front.
 #[component]
-pub fn Layers(LayersProps { sight, frame }: &LayersProps) -> Html {
+pub(crate) fn Layers(LayersProps { sight, frame }: &LayersProps) -> Html {
     use Layer::{Holds, Messages, Nodes, Stops, Waits};
     let (kept, frame) = (use_mut_ref(|| None::<Kept>), *frame);
     let mut last = kept.take().filter(|last| last.sight.run.is_same_run(&sight.run));

@@ -34,7 +34,11 @@ thread_local! {
 
 /// The magnifier of the stage in an element that has this size.
 #[hook]
-pub fn use_magnifier(sight: &Sight, field: &NodeRef, measured: (f64, f64)) -> Option<Magnifier> {
+pub(crate) fn use_magnifier(
+    sight: &Sight,
+    field: &NodeRef,
+    measured: (f64, f64),
+) -> Option<Magnifier> {
     let (session, update, field) = (use_dispatch().session(), use_force_update(), field.clone());
     let arrangement = Arrangement {
         document: session.document.opened,
@@ -75,7 +79,7 @@ pub fn use_magnifier(sight: &Sight, field: &NodeRef, measured: (f64, f64)) -> Op
 }
 
 /// The nodes that are too small to be pressed, with the buttons that their tiles would have.
-pub fn node_list(
+pub(crate) fn node_list(
     sight: &Sight,
     size: Size,
     has_power: bool,

@@ -9,7 +9,7 @@ use crate::state::store::Dispatch;
 use crate::words::inspect;
 
 /// The note, if one is needed.
-pub fn note(shown: &Shown, dispatch: &Dispatch) -> Html {
+pub(crate) fn note(shown: &Shown, dispatch: &Dispatch) -> Html {
     html! {
         if let Some(node) = shown.eyes {
             <p class="eyes-said" data-say="text">

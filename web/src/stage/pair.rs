@@ -5,7 +5,7 @@
 use std::rc::Rc;
 
 use dynamo_check::audit::health::Outcome;
-use dynamo_scene::Pick;
+use dynamo_scene::pick::Pick;
 use dynamo_session::session::Branching;
 use dynamo_session::shown::health::{WHY_LATEST, counts};
 use dynamo_session::shown::pair::Beside;
@@ -19,7 +19,7 @@ use crate::state::store::use_dispatch;
 
 /// The props of [`Rings`].
 #[derive(Clone, PartialEq, Properties)]
-pub struct RingsProps {
+pub(crate) struct RingsProps {
     /// The shown run at the current moment.
     pub shown: Shown,
     /// The second run.
@@ -36,7 +36,7 @@ pub struct RingsProps {
 
 /// Both rings.
 #[component]
-pub fn Rings(props: &RingsProps) -> Html {
+pub(crate) fn Rings(props: &RingsProps) -> Html {
     let RingsProps { shown, beside, cutting, on_cutting, on_pick, on_command } = props;
     let dispatch = use_dispatch();
     let session = dispatch.session();

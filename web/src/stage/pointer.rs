@@ -1,8 +1,7 @@
 //! Pointers on the stage: what they press, where, and when a press becomes a line.
 
-use dynamo_scene::Touch;
 use dynamo_scene::layout::Size;
-use dynamo_scene::shape::Point;
+use dynamo_scene::shape::{Point, Touch};
 use dynamo_scene::stage::{
     self, CONFLICT, GET_THROUGH, MORE_NODES, ONE_TOKEN, POWER, RELEASE, SCALE, in_crowd,
 };
@@ -22,7 +21,7 @@ const STEP: f64 = 5.0;
 
 /// A button on the ring that acts on what it belongs to, instead of selecting it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Button {
+pub(crate) enum Button {
     /// Crashes or restarts a node.
     Power,
     /// Releases a held message.
@@ -41,7 +40,7 @@ pub enum Button {
 
 impl Button {
     /// The button that an item is.
-    pub fn of(id: &str) -> Option<Button> {
+    pub(crate) fn of(id: &str) -> Option<Button> {
         let all = [
             (POWER, Button::Power),
             (RELEASE, Button::Release),
@@ -57,7 +56,7 @@ impl Button {
 
 /// A pointer that is down.
 #[derive(Clone, Debug)]
-pub struct Press {
+pub(crate) struct Press {
     pointer: i32,
     x: f64,
     y: f64,
@@ -78,7 +77,7 @@ pub struct Press {
 
 impl Press {
     /// A press begins.
-    pub fn begin(
+    pub(crate) fn begin(
         event: &PointerEvent,
         field: Option<Element>,
         sight: &Sight,
@@ -105,7 +104,7 @@ impl Press {
     }
 
     /// Draws the line on to a place.
-    pub fn draw_to(&mut self, place: Point) {
+    pub(crate) fn draw_to(&mut self, place: Point) {
         if self.line.is_empty() {
             self.line.push(self.place);
         }
@@ -115,14 +114,14 @@ impl Press {
     }
 
     /// Whether the same pointer has moved too far for a click.
-    pub fn is_drag(&self, event: &PointerEvent) -> bool {
+    pub(crate) fn is_drag(&self, event: &PointerEvent) -> bool {
         let (dx, dy) = (f64::from(event.client_x()) - self.x, f64::from(event.client_y()) - self.y);
         event.pointer_id() == self.pointer && dx * dx + dy * dy > CLICK * CLICK
     }
 }
 
 /// The place of a pointer in a scene that fills its element.
-pub fn place_in(field: &Element, size: Size, event: &MouseEvent) -> Point {
+pub(crate) fn place_in(field: &Element, size: Size, event: &MouseEvent) -> Point {
     let area = field.get_bounding_client_rect();
     let scale = size.width / area.width().max(1.0);
     let (x, y) = (f64::from(event.client_x()), f64::from(event.client_y()));
@@ -130,7 +129,7 @@ pub fn place_in(field: &Element, size: Size, event: &MouseEvent) -> Point {
 }
 
 /// The id of the item under an event, if the item reacts to a press.
-pub fn item_at(event: &Event) -> Option<String> {
+pub(crate) fn item_at(event: &Event) -> Option<String> {
     let target = event.target()?.dyn_into::<Element>().ok()?;
     target.closest("[data-id]").ok().flatten()?.get_attribute("data-id")
 }

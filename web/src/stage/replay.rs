@@ -23,7 +23,7 @@ const SIDE_BY_SIDE: f64 = 640.0;
 const DELAY: u32 = 30;
 
 /// The open replay.
-pub fn comparison(session: &Rc<Session>) -> Html {
+pub(crate) fn comparison(session: &Rc<Session>) -> Html {
     session.replay().cloned().map(|open| html! { <Replay {open} /> }).unwrap_or_default()
 }
 

@@ -1,8 +1,8 @@
 //! A stage that reacts to nothing, for a topic's card and for a replay.
 
 use dynamo_scene::layout::Size;
-use dynamo_scene::stage::Trail;
-use dynamo_scene::{Item, Layer};
+use dynamo_scene::shape::Item;
+use dynamo_scene::stage::{Layer, Trail};
 use dynamo_session::shown::sight::{Frame, Sight};
 use yew::prelude::*;
 
@@ -14,14 +14,14 @@ const LAYERS: [Layer; 5] = [Layer::Ring, Layer::Waits, Layer::Nodes, Layer::Hold
 
 /// The props of [`Still`].
 #[derive(PartialEq, Properties)]
-pub struct StillProps {
+pub(crate) struct StillProps {
     /// What is drawn.
     pub sight: Sight,
 }
 
 /// The stage, as large as its parent.
 #[component]
-pub fn Still(StillProps { sight }: &StillProps) -> Html {
+pub(crate) fn Still(StillProps { sight }: &StillProps) -> Html {
     let node = use_node_ref();
     let (width, height) = use_size(&node);
     html! {
@@ -32,7 +32,7 @@ pub fn Still(StillProps { sight }: &StillProps) -> Html {
 }
 
 /// The stage at a fixed size.
-pub fn picture(sight: &Sight, size: Size) -> Html {
+pub(crate) fn picture(sight: &Sight, size: Size) -> Html {
     let layers = sight.layers(Frame { size, has_power: false }, &mut Trail::default(), LAYERS);
     html! {
         <svg class="stage" viewBox={size.view_box()} aria-hidden="true">

@@ -10,7 +10,7 @@ use itertools::Itertools;
 use crate::kit::text::text;
 
 /// The faults, and who stores which version of the key or what the mode shows of the cluster.
-pub fn summary(shown: &Shown) -> String {
+pub(crate) fn summary(shown: &Shown) -> String {
     let view = &shown.view;
     let names = |nodes: Vec<NodeId>| nodes.into_iter().map(|it| view.name(it)).join(", ");
     let down = names(NodeFault::Down.nodes(view));

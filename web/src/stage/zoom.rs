@@ -16,7 +16,7 @@ const FONT: f64 = 16.0;
 const SCREEN: f64 = 800.0;
 
 /// The size of the scene for an element of some size, which is zero until it is measured.
-pub fn scene_size((width, height): (f64, f64)) -> Size {
+pub(crate) fn scene_size((width, height): (f64, f64)) -> Size {
     if width < 1.0 || height < 1.0 {
         return Size::default();
     }

@@ -6,7 +6,7 @@ use yew::{AttrValue, Html};
 
 /// A dialog.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Open {
+pub(crate) enum Open {
     /// Links, files and exports.
     Share,
     /// The script.
@@ -33,7 +33,7 @@ pub enum Open {
 
 /// The values that the dialog of Conflict begins with.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Proposal {
+pub(crate) struct Proposal {
     /// The key that both clients write.
     pub key: Key,
     /// What each of them puts.
@@ -41,11 +41,11 @@ pub struct Proposal {
 }
 
 /// The title and the description of an embed.
-pub type EmbedTexts = [String; 2];
+pub(crate) type EmbedTexts = [String; 2];
 
 /// The open dialog, and what a closed one has left.
 #[derive(Default)]
-pub struct Dialogs {
+pub(crate) struct Dialogs {
     open: Option<Open>,
     last_closed: Option<Open>,
     /// What the user has made of a proposal, and has not put yet.
@@ -56,7 +56,7 @@ pub struct Dialogs {
 
 impl Dialogs {
     /// The open dialog.
-    pub fn current(&self) -> Option<Open> {
+    pub(crate) fn current(&self) -> Option<Open> {
         self.open.clone()
     }
 
@@ -71,7 +71,7 @@ impl Dialogs {
     }
 
     /// The dialog that the browser's Forward opens again.
-    pub fn last_closed(&self) -> Option<Open> {
+    pub(crate) fn last_closed(&self) -> Option<Open> {
         match self.last_closed {
             // Its buttons belong to the ring as it was drawn then.
             Some(Open::OtherNodes(_)) => None,
@@ -80,7 +80,7 @@ impl Dialogs {
     }
 
     /// The values of a proposal, with the user's edits.
-    pub fn conflict_values(&self, proposal: &Proposal) -> [String; 2] {
+    pub(crate) fn conflict_values(&self, proposal: &Proposal) -> [String; 2] {
         match &self.edited {
             Some((edited, values)) if edited == proposal => values.clone(),
             _ => proposal.values.clone(),
@@ -88,17 +88,17 @@ impl Dialogs {
     }
 
     /// Keeps the user's edits, because Back or Escape may close the dialog by accident.
-    pub fn edit_conflict(&mut self, proposal: Proposal, values: [String; 2]) {
+    pub(crate) fn edit_conflict(&mut self, proposal: Proposal, values: [String; 2]) {
         self.edited = Some((proposal, values));
     }
 
     /// Forgets those edits.
-    pub fn forget_conflict(&mut self) {
+    pub(crate) fn forget_conflict(&mut self) {
         self.edited = None;
     }
 
     /// The texts of an embed, with the user's edits of the proposed ones.
-    pub fn embed_texts(&self, proposed: EmbedTexts) -> EmbedTexts {
+    pub(crate) fn embed_texts(&self, proposed: EmbedTexts) -> EmbedTexts {
         match &self.retitled {
             Some((edited, texts)) if *edited == proposed => texts.clone(),
             _ => proposed,
@@ -106,7 +106,7 @@ impl Dialogs {
     }
 
     /// Keeps those edits.
-    pub fn edit_embed_texts(&mut self, proposed: EmbedTexts, texts: EmbedTexts) {
+    pub(crate) fn edit_embed_texts(&mut self, proposed: EmbedTexts, texts: EmbedTexts) {
         self.retitled = Some((proposed, texts));
     }
 }

@@ -10,14 +10,15 @@ use dynamo_session::shown::health::Report;
 use dynamo_session::shown::pair::{Beside, Cache, beside};
 use dynamo_session::shown::watch::Watch;
 use dynamo_session::trace::shared::SharedRun;
-use dynamo_sim::{Cursor, View};
+use dynamo_sim::View;
+use dynamo_sim::history::Cursor;
 
 use crate::kit::hooks::{WIDE, use_media};
 use crate::kit::prelude::*;
 
 /// The props of a panel.
 #[derive(Clone, PartialEq, Properties)]
-pub struct PanelProps {
+pub(crate) struct PanelProps {
     /// The run at the current moment.
     pub shown: Shown,
 }
@@ -25,7 +26,7 @@ pub struct PanelProps {
 /// The run at the current moment. The view is updated as time passes, and computed again for
 /// another run.
 #[hook]
-pub fn use_shown(session: &Session) -> Shown {
+pub(crate) fn use_shown(session: &Session) -> Shown {
     let cursor = use_mut_ref(|| None::<(SharedRun, Cursor)>);
     let run = session.pictured_run();
     let last = cursor.borrow_mut().take();

@@ -15,7 +15,7 @@ use crate::state::surface::Surface;
 /// Changes the session and renders the page again. The new session can be read at once: scripts
 /// that call `window.dynamo` rely on that.
 #[derive(Clone)]
-pub struct Dispatch {
+pub(crate) struct Dispatch {
     session: Rc<RefCell<Rc<Session>>>,
     workspace: Rc<RefCell<Workspace>>,
     dialogs: Rc<RefCell<Dialogs>>,
@@ -30,7 +30,7 @@ impl PartialEq for Dispatch {
 
 impl Dispatch {
     /// Applies an action to the session.
-    pub fn dispatch(&self, action: impl Into<Action>) {
+    pub(crate) fn dispatch(&self, action: impl Into<Action>) {
         self.apply(action.into());
     }
 
@@ -49,47 +49,47 @@ impl Dispatch {
     }
 
     /// The stored documents. Drop the borrow before dispatching.
-    pub fn workspace(&self) -> RefMut<'_, Workspace> {
+    pub(crate) fn workspace(&self) -> RefMut<'_, Workspace> {
         self.workspace.borrow_mut()
     }
 
     /// Replaces the session with the result of something that is done to the stored documents.
-    pub fn change(&self, change: &dyn Fn(&mut Workspace, &Session) -> Session) {
+    pub(crate) fn change(&self, change: &dyn Fn(&mut Workspace, &Session) -> Session) {
         let next = change(&mut self.workspace(), &self.session());
         self.replace(next);
     }
 
     /// The session as it is now.
-    pub fn session(&self) -> Rc<Session> {
+    pub(crate) fn session(&self) -> Rc<Session> {
         self.session.borrow().clone()
     }
 
     /// Replaces the session, and stores what has changed.
-    pub fn replace(&self, next: Session) {
+    pub(crate) fn replace(&self, next: Session) {
         let next = self.workspace().commit(next);
         *self.session.borrow_mut() = Rc::new(next);
         self.page.force_update();
     }
 
     /// The state of the dialogs. Drop the borrow before dispatching.
-    pub fn dialogs(&self) -> RefMut<'_, Dialogs> {
+    pub(crate) fn dialogs(&self) -> RefMut<'_, Dialogs> {
         self.dialogs.borrow_mut()
     }
 
     /// Opens a dialog, in place of any other.
-    pub fn open_dialog(&self, dialog: Open) {
+    pub(crate) fn open_dialog(&self, dialog: Open) {
         self.dialogs().open(dialog);
         self.page.force_update();
     }
 
     /// Closes the open dialog.
-    pub fn close_dialog(&self) {
+    pub(crate) fn close_dialog(&self) {
         self.dialogs().close();
         self.page.force_update();
     }
 
     /// A callback that dispatches this action.
-    pub fn callback<E: 'static>(&self, action: impl Into<Action>) -> Callback<E> {
+    pub(crate) fn callback<E: 'static>(&self, action: impl Into<Action>) -> Callback<E> {
         self.callback_of(action.into())
     }
 
@@ -102,7 +102,7 @@ impl Dispatch {
 
 /// Holds the session of the page. `first` makes the initial one.
 #[hook]
-pub fn use_session(first: fn() -> (Session, Workspace)) -> (Rc<Session>, Dispatch) {
+pub(crate) fn use_session(first: fn() -> (Session, Workspace)) -> (Rc<Session>, Dispatch) {
     let page = use_force_update();
     let dispatch = use_memo((), |()| {
         let (session, workspace) = first();
@@ -118,6 +118,6 @@ pub fn use_session(first: fn() -> (Session, Workspace)) -> (Rc<Session>, Dispatc
 
 /// The `Dispatch` of the page, for every component.
 #[hook]
-pub fn use_dispatch() -> Dispatch {
+pub(crate) fn use_dispatch() -> Dispatch {
     use_context().expect_throw("the page provides it")
 }

@@ -27,7 +27,7 @@ use crate::platform::query::Query;
 
 /// What the user may do here. It depends on the open activity, so derive it in each render.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Surface {
+pub(crate) struct Surface {
     /// Whether it is a part of somebody else's page.
     pub is_embed: bool,
     /// Whether it has the layout for presenting.
@@ -71,12 +71,12 @@ pub struct Surface {
 
 impl Surface {
     /// The surface of this window.
-    pub fn of(session: &Session) -> Surface {
+    pub(crate) fn of(session: &Session) -> Surface {
         Surface::new(&Query::current(), presentation::is_on(), session)
     }
 
     /// The surface that an address asks for.
-    pub fn new(query: &Query, is_presenting: bool, session: &Session) -> Surface {
+    pub(crate) fn new(query: &Query, is_presenting: bool, session: &Session) -> Surface {
         let mut surface = match query.form {
             Form::Page => Surface::page(query, session),
             Form::Embed => Surface::embed(query, session),
@@ -179,7 +179,7 @@ impl Surface {
     }
 
     /// Whether it is an embed with nothing but its picture.
-    pub fn is_figure(self) -> bool {
+    pub(crate) fn is_figure(self) -> bool {
         self.is_embed && !self.commands && !self.time_bar
     }
 }
@@ -198,6 +198,6 @@ fn is_editing_steps(session: &Session) -> bool {
 
 /// Like [`Surface::of`], but renders the component again when presenting begins or ends.
 #[hook]
-pub fn use_surface(session: &Session) -> Surface {
+pub(crate) fn use_surface(session: &Session) -> Surface {
     Surface::new(&Query::current(), presentation::use_presenting(), session)
 }

@@ -15,7 +15,7 @@ const UNLABELLED: f64 = 0.2;
 
 /// The scale of the time bar.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Axis {
+pub(crate) enum Axis {
     /// Up to this time, over this width.
     Linear(Time, f64),
     /// The edges of the cells, and the steps whose cells have room for a label.
@@ -25,7 +25,7 @@ pub enum Axis {
 impl Axis {
     /// Cells for labels of these widths. If they do not all fit, they are shown a page at a time,
     /// and `anchor` is on that page.
-    pub fn of_steps(labels: &[f64], anchor: usize, width: f64) -> Axis {
+    pub(crate) fn of_steps(labels: &[f64], anchor: usize, width: f64) -> Axis {
         let fit = labels.iter().sum::<f64>() <= width;
         let room = if fit {
             width
@@ -60,7 +60,7 @@ impl Axis {
     }
 
     /// The width that it uses.
-    pub fn width(&self) -> f64 {
+    pub(crate) fn width(&self) -> f64 {
         match self {
             Axis::Linear(_, width) => *width,
             Axis::Steps(edges, _) => edges.last().copied().unwrap_or_default(),
@@ -68,7 +68,7 @@ impl Axis {
     }
 
     /// The distance of a moment from the left end.
-    pub fn x(&self, steps: &Steps, now: Moment) -> f64 {
+    pub(crate) fn x(&self, steps: &Steps, now: Moment) -> f64 {
         let edges = match self {
             Axis::Linear(end, width) => return part(now.time, Time::ZERO, *end) * width,
             Axis::Steps(edges, _) => edges,
@@ -83,13 +83,13 @@ impl Axis {
     }
 
     /// The index of the step whose cell is at a distance from the left end.
-    pub fn step_at(&self, x: f64) -> Option<usize> {
+    pub(crate) fn step_at(&self, x: f64) -> Option<usize> {
         let Axis::Steps(edges, _) = self else { return None };
         Some(edges.partition_point(|it| *it < x).clamp(1, edges.len() - 1) - 1)
     }
 
     /// The moment at a distance from the left end.
-    pub fn moment(&self, steps: &Steps, x: f64) -> Moment {
+    pub(crate) fn moment(&self, steps: &Steps, x: f64) -> Moment {
         let mix = |from: Time, to: Time, part: f64| {
             Moment::at(Time(from.0 + ((to.0 - from.0) as f64 * part) as u64))
         };

@@ -23,7 +23,7 @@ use crate::state::surface::Surface;
 
 /// The props of [`TimeBar`].
 #[derive(Clone, PartialEq, Properties)]
-pub struct TimeBarProps {
+pub(crate) struct TimeBarProps {
     /// The state of the page.
     pub session: Rc<Session>,
     /// What the user may do here.
@@ -34,7 +34,7 @@ pub struct TimeBarProps {
 
 /// The time bar.
 #[component]
-pub fn TimeBar(TimeBarProps { session, surface, chart_end }: &TimeBarProps) -> Html {
+pub(crate) fn TimeBar(TimeBarProps { session, surface, chart_end }: &TimeBarProps) -> Html {
     let dispatch = use_dispatch();
     let scale = Scale::of(session, *chart_end);
     let scrubber = use_scrubber(session, scale, &dispatch);

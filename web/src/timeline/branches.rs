@@ -3,7 +3,7 @@
 use dynamo_session::session::Branching;
 use dynamo_session::shown::Shown;
 use dynamo_session::trace::problems::{does_not_apply, refusals};
-use dynamo_sim::Place;
+use dynamo_sim::history::Place;
 
 use crate::kit::fields::{on_submit, on_type};
 use crate::kit::prelude::*;
@@ -16,7 +16,7 @@ use crate::timeline::tracks::Tracks;
 use crate::words;
 
 /// The branches as tracks and as a list.
-pub fn branches(shown: &Shown, dispatch: &Dispatch) -> Html {
+pub(crate) fn branches(shown: &Shown, dispatch: &Dispatch) -> Html {
     html! {
         <div class="branches">
             { tag::heading("This run and its branches") }

@@ -20,7 +20,7 @@ const ROOMY: &str = "(min-width: 64rem) and (min-height: 44rem)";
 
 /// The props of [`HealthPanel`].
 #[derive(PartialEq, Properties)]
-pub struct HealthProps {
+pub(crate) struct HealthProps {
     /// What is drawn.
     pub report: Rc<Report>,
     /// The current time.
@@ -29,7 +29,7 @@ pub struct HealthProps {
 
 /// The chart and a line at the current time.
 #[component]
-pub fn HealthPanel(HealthProps { report, now }: &HealthProps) -> Html {
+pub(crate) fn HealthPanel(HealthProps { report, now }: &HealthProps) -> Html {
     let node = use_node_ref();
     let axis = use_state_eq(|| (0.0, 0.0));
     let (room, _) = use_size(&node);

@@ -15,7 +15,7 @@ use super::labels::Label;
 
 /// The props of [`Incidents`].
 #[derive(PartialEq, Properties)]
-pub struct IncidentsProps {
+pub(crate) struct IncidentsProps {
     /// The run.
     pub run: SharedRun,
     /// The scale of the bar.
@@ -39,7 +39,9 @@ const WARNING: &str = "M0 2L7 14H-7zM-.8 6H.8V10H-.8zM-.8 11H.8V12.6H-.8z";
 
 /// Everything but the track itself.
 #[component]
-pub fn Incidents(IncidentsProps { run, axis, labels, known, current }: &IncidentsProps) -> Html {
+pub(crate) fn Incidents(
+    IncidentsProps { run, axis, labels, known, current }: &IncidentsProps,
+) -> Html {
     let (health, steps) = (run.health(), &run.index().steps);
     let (end, width) = match **axis {
         Axis::Linear(end, width) => (Some(end), width),

@@ -14,7 +14,7 @@ use crate::parts::Chip;
 
 /// The name of a step.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Label {
+pub(crate) struct Label {
     text: String,
     /// The name and the colour of the version that it writes.
     version: Option<(String, &'static str)>,
@@ -22,7 +22,7 @@ pub struct Label {
 }
 
 /// The labels of a run's steps. Only the versions of the focused key have names.
-pub fn of(shared: &SharedRun, focus: Option<&Key>) -> Vec<Label> {
+pub(crate) fn of(shared: &SharedRun, focus: Option<&Key>) -> Vec<Label> {
     let (index, run, audit) = (shared.index(), shared.get(), shared.audit());
     let names = Names::of_run(&run);
     let puts = index.puts(focus);
@@ -63,18 +63,18 @@ pub fn of(shared: &SharedRun, focus: Option<&Key>) -> Vec<Label> {
 
 impl Label {
     /// The width that it needs, in pixels.
-    pub fn width(&self) -> f64 {
+    pub(crate) fn width(&self) -> f64 {
         let chip = self.version.as_ref().map_or(0.0, |it| text_width(&it.0, 12.0) + 14.0);
         text_width(&self.text, 11.0) + chip + 12.0
     }
 
     /// Its words, for a screen reader.
-    pub fn words(&self) -> String {
+    pub(crate) fn words(&self) -> String {
         self.version.as_ref().map_or(self.text.clone(), |it| format!("{} {}", self.text, it.0))
     }
 
     /// The label in a line of text.
-    pub fn inline(&self) -> Html {
+    pub(crate) fn inline(&self) -> Html {
         let chip = |(name, hue): (String, _)| {
             Chip { name, hue: Some(hue), is_hollow: false }.with(html! {})
         };
@@ -83,7 +83,7 @@ impl Label {
 
     /// The label of the step with this index, in a cell between two edges. Each new step moves all
     /// cells, so the text is placed relative to the middle and need not be laid out again.
-    pub fn html(&self, index: usize, [left, right]: [f64; 2], is_current: bool) -> Html {
+    pub(crate) fn html(&self, index: usize, [left, right]: [f64; 2], is_current: bool) -> Html {
         let class =
             format!("time-step {}{}", self.class, if is_current { " is-current" } else { "" });
         let (middle, chip) =

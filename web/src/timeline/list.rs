@@ -8,7 +8,7 @@ mod draft;
 mod fields;
 mod goal;
 mod graded;
-pub mod loopholes;
+pub(crate) mod loopholes;
 mod options;
 mod question;
 mod slices;
@@ -24,7 +24,7 @@ use dynamo_session::session::{Action, Playback, Select, Session};
 use dynamo_session::trace::order::{Way, neighbour};
 use dynamo_session::trace::problems::refusals;
 use dynamo_session::trace::shared::SharedRun;
-use dynamo_sim::Tree;
+use dynamo_sim::history::Tree;
 
 use super::labels;
 use crate::kit::fields::is_within;
@@ -48,7 +48,7 @@ const AFTER_MOVE_DOWN: &str = ".step-arrange > :nth-child(2):enabled,.is-open > 
 
 /// The props of [`StepList`].
 #[derive(PartialEq, Properties)]
-pub struct StepListProps {
+pub(crate) struct StepListProps {
     /// The script, which has the title.
     pub tree: Rc<Tree>,
     /// The shown run.
@@ -64,7 +64,7 @@ pub struct StepListProps {
 }
 
 /// The button on the time bar that opens and closes the list.
-pub fn opener(dispatch: &Dispatch, is_open: bool) -> Html {
+pub(crate) fn opener(dispatch: &Dispatch, is_open: bool) -> Html {
     let onclick = dispatch.callback::<MouseEvent>(Select::Tool((!is_open).then_some(Tool::Steps)));
     html! {
         <button type="button" class="button is-quiet is-icon step-edit" aria-label={Tool::Steps.name()} aria-expanded={is_open.to_string()}
@@ -73,7 +73,7 @@ pub fn opener(dispatch: &Dispatch, is_open: bool) -> Html {
 }
 
 /// The bar that says where steps are being added, and leads back to the list.
-pub fn adding_bar(session: &Session, dispatch: &Dispatch) -> Option<Html> {
+pub(crate) fn adding_bar(session: &Session, dispatch: &Dispatch) -> Option<Html> {
     let text = match session.adding_after()? {
         0 => "Adding the first step".into(),
         step => format!("Adding after step {step}"),
@@ -88,7 +88,7 @@ pub fn adding_bar(session: &Session, dispatch: &Dispatch) -> Option<Html> {
 
 /// The title, a row for each step, and the ways to the lesson.
 #[component]
-pub fn StepList(props: &StepListProps) -> Html {
+pub(crate) fn StepList(props: &StepListProps) -> Html {
     let StepListProps { tree, run, focus, current, .. } = props;
     let dispatch = use_dispatch();
     let fields = (*use_memo((), |()| Fields::new(dispatch.clone()))).clone();

@@ -8,7 +8,7 @@ use crate::kit::tag;
 use crate::state::store::Dispatch;
 
 /// A warning for each of them, with a button that deletes it.
-pub fn notes(run: &SharedRun, dispatch: &Dispatch) -> Html {
+pub(crate) fn notes(run: &SharedRun, dispatch: &Dispatch) -> Html {
     let warning = |note: LooseNote| {
         let text = format!(
             " After an edit, the step of “{}” no longer happens, so students do not see it. \

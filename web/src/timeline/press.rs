@@ -7,7 +7,7 @@ const DRAG_THRESHOLD: u32 = 5;
 
 /// A pointer that is down on a slider or a track.
 #[derive(Clone, Copy, PartialEq)]
-pub struct Press {
+pub(crate) struct Press {
     x: i32,
     y: i32,
     /// Whether it is a finger or a pen, which may be about to scroll the page.
@@ -18,7 +18,7 @@ pub struct Press {
 
 impl Press {
     /// The press that an event begins. Only the main button ends in a click, which releases it.
-    pub fn begin(down: &PointerEvent) -> Option<Press> {
+    pub(crate) fn begin(down: &PointerEvent) -> Option<Press> {
         (down.is_primary() && down.button() == 0).then(|| Press {
             x: down.client_x(),
             y: down.client_y(),
@@ -29,7 +29,7 @@ impl Press {
 
     /// The same press after a move. A finger has to begin sideways, or else the browser takes it
     /// over and scrolls.
-    pub fn moved(self, event: &PointerEvent) -> Press {
+    pub(crate) fn moved(self, event: &PointerEvent) -> Press {
         let dx = self.x.abs_diff(event.client_x());
         let dy = self.y.abs_diff(event.client_y());
         let is_scroll = self.may_scroll && dy >= dx;

@@ -11,7 +11,7 @@ const HIDDEN_LABEL: f64 = 4.0;
 
 /// What the time bar measures.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Scale {
+pub(crate) enum Scale {
     /// The axis of the health chart, which ends at this time.
     Chart(Time),
     /// Time up to this end, because traffic or an empty run has no steps worth a cell.
@@ -22,7 +22,7 @@ pub enum Scale {
 
 impl Scale {
     /// The scale of a session, given the end of its health chart.
-    pub fn of(session: &Session, chart_end: Option<Time>) -> Scale {
+    pub(crate) fn of(session: &Session, chart_end: Option<Time>) -> Scale {
         let run = session.pictured_run();
         let steps = &run.index().steps;
         match chart_end {
@@ -38,7 +38,12 @@ impl Scale {
 
 /// The axis for labels of these widths, and how many of them it has room for. The step `anchor`
 /// keeps its label.
-pub fn cells(session: &Session, mut widths: Vec<f64>, anchor: usize, room: f64) -> (Axis, usize) {
+pub(crate) fn cells(
+    session: &Session,
+    mut widths: Vec<f64>,
+    anchor: usize,
+    room: f64,
+) -> (Axis, usize) {
     let mut labelled = widths.len();
     // Hidden labels leave their room to those of past steps.
     if !session.offers().spoilers && widths.iter().sum::<f64>() > room {
@@ -49,7 +54,7 @@ pub fn cells(session: &Session, mut widths: Vec<f64>, anchor: usize, room: f64) 
 }
 
 /// How many steps the bar may name. A lesson asks what will happen, so its bar must not tell.
-pub fn known_steps(session: &Session) -> usize {
+pub(crate) fn known_steps(session: &Session) -> usize {
     let steps = &session.pictured_run().index().steps;
     let now = session.playhead();
     if session.offers().spoilers {
@@ -67,7 +72,7 @@ pub fn known_steps(session: &Session) -> usize {
 
 /// The time that the bar spans: up to the horizon of the script. For a run that is being made, or
 /// that has passed its horizon, up to what has happened.
-pub fn span(run: &SharedRun, is_made: bool, now: Time) -> Time {
+pub(crate) fn span(run: &SharedRun, is_made: bool, now: Time) -> Time {
     let horizon = run.horizon();
     if !is_made && now <= horizon {
         return horizon.max(Time(1_000_000));

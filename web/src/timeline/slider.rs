@@ -14,18 +14,18 @@ use crate::kit::prelude::*;
 use crate::state::store::Dispatch;
 
 /// The width of the thumb, in pixels. The track ends at its centre.
-pub const THUMB: f64 = 20.0;
+pub(crate) const THUMB: f64 = 20.0;
 
 /// A pointer that is down on the slider.
 #[derive(Clone, Copy)]
-pub struct Grip {
+pub(crate) struct Grip {
     press: Press,
     /// The step that was current then. It stays the anchor, so that no cell moves under the pointer.
     pub step: usize,
 }
 
 /// The slider as it was last drawn.
-pub struct Slider {
+pub(crate) struct Slider {
     pub axis: Rc<Axis>,
     /// The step at the playhead.
     pub step: usize,
@@ -36,25 +36,25 @@ pub struct Slider {
 
 impl Slider {
     /// A callback that passes its event to one of the methods below.
-    pub fn on<E: 'static>(self: &Rc<Self>, handle: fn(&Slider, E)) -> Callback<E> {
+    pub(crate) fn on<E: 'static>(self: &Rc<Self>, handle: fn(&Slider, E)) -> Callback<E> {
         let slider = self.clone();
         Callback::from(move |event| handle(&slider, event))
     }
 
-    pub fn pointer_down(&self, event: PointerEvent) {
+    pub(crate) fn pointer_down(&self, event: PointerEvent) {
         if let Some(press) = Press::begin(&event) {
             self.grip.replace(Some(Grip { press, step: self.step }));
         }
     }
 
-    pub fn pointer_move(&self, event: PointerEvent) {
+    pub(crate) fn pointer_move(&self, event: PointerEvent) {
         if let Some(grip) = self.grip.borrow_mut().as_mut() {
             grip.press = grip.press.moved(&event);
         }
     }
 
     /// Seeks to the slider's value, which is a time or else a distance along the cells.
-    pub fn input(&self, event: InputEvent) {
+    pub(crate) fn input(&self, event: InputEvent) {
         // A browser moves the thumb as soon as a finger lands, even if that goes on to scroll.
         // Drawing the slider again puts the thumb back.
         if self.press().is_some_and(|press| press.may_scroll && !press.is_drag) {
@@ -68,7 +68,7 @@ impl Slider {
     }
 
     /// A click goes to the end of a step, and only a drag to a time within it.
-    pub fn pointer_up(&self, event: PointerEvent) {
+    pub(crate) fn pointer_up(&self, event: PointerEvent) {
         if let Some(press) = self.press().filter(|press| !press.is_drag) {
             let x = f64::from(event.offset_x()) - THUMB / 2.0;
             match self.axis.step_at(x) {
@@ -85,14 +85,14 @@ impl Slider {
         self.let_go_unless_touch(event);
     }
 
-    pub fn let_go_unless_touch(&self, event: PointerEvent) {
+    pub(crate) fn let_go_unless_touch(&self, event: PointerEvent) {
         // A finger that scrolls gets no more pointer events, but can move the thumb until it lifts.
         if event.pointer_type() != "touch" {
             self.let_go();
         }
     }
 
-    pub fn touch_end(&self, event: TouchEvent) {
+    pub(crate) fn touch_end(&self, event: TouchEvent) {
         // The mouse events that follow a tap would move the thumb again.
         if event.cancelable() {
             event.prevent_default();

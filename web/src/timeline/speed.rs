@@ -9,14 +9,14 @@ use crate::state::store::use_dispatch;
 
 /// The props of [`SpeedChoice`].
 #[derive(PartialEq, Properties)]
-pub struct SpeedProps {
+pub(crate) struct SpeedProps {
     /// The selected speed.
     pub speed: Speed,
 }
 
 /// The list of speeds, as multiples of real time.
 #[component]
-pub fn SpeedChoice(&SpeedProps { speed }: &SpeedProps) -> Html {
+pub(crate) fn SpeedChoice(&SpeedProps { speed }: &SpeedProps) -> Html {
     let dispatch = use_dispatch();
     let choose = Callback::from(move |name: String| {
         let speed = Speed::ALL.into_iter().find(|speed| speed.name() == name);

@@ -11,7 +11,7 @@ use crate::state::store::Dispatch;
 use crate::timeline::until::RunUntil;
 
 /// The controls, folded so that the log keeps its room.
-pub fn time_tools(shown: &Shown, dispatch: &Dispatch) -> Html {
+pub(crate) fn time_tools(shown: &Shown, dispatch: &Dispatch) -> Html {
     let session = dispatch.session();
     let button = |name: &'static str, keys: &'static str, action: Action| {
         let onclick = dispatch.callback::<MouseEvent>(action);

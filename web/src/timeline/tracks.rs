@@ -5,8 +5,9 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use dynamo_session::session::Branching;
+use dynamo_sim::history::{Place, Tree};
 use dynamo_sim::script::Trigger;
-use dynamo_sim::{Moment, Place, Time, Tree};
+use dynamo_sim::{Moment, Time};
 use web_sys::Element;
 
 use super::press::Press;
@@ -16,7 +17,7 @@ use crate::words;
 
 /// The props of [`Tracks`].
 #[derive(Clone, PartialEq, Properties)]
-pub struct TracksProps {
+pub(crate) struct TracksProps {
     /// The run that was opened, with its branches.
     pub tree: Rc<Tree>,
     /// The shown run.
@@ -45,7 +46,7 @@ struct Track {
 
 /// The tracks; nothing while there are no branches.
 #[component]
-pub fn Tracks(props: &TracksProps) -> Html {
+pub(crate) fn Tracks(props: &TracksProps) -> Html {
     let press = use_mut_ref(|| None::<Press>);
     let lines = use_node_ref();
     if props.tree.branches().is_empty() {

@@ -11,7 +11,7 @@ use crate::state::store::{Dispatch, use_dispatch};
 
 /// The props of [`Transport`].
 #[derive(Clone, PartialEq, Properties)]
-pub struct TransportProps {
+pub(crate) struct TransportProps {
     /// Whether time passes.
     pub playing: bool,
     /// Whether this is the first screen, which has no earlier step.
@@ -24,7 +24,7 @@ pub struct TransportProps {
 
 /// Buttons for play and pause, and for one step back or forward.
 #[component]
-pub fn Transport(props: &TransportProps) -> Html {
+pub(crate) fn Transport(props: &TransportProps) -> Html {
     let dispatch = use_dispatch();
     let (icon, name) = play_or_pause(props.playing);
     let step = |way: Way, name: &'static str, icon: &'static str| {
@@ -59,7 +59,7 @@ pub fn Transport(props: &TransportProps) -> Html {
 }
 
 /// The icon and the name of the button that starts or pauses playback.
-pub fn play_or_pause(is_playing: bool) -> (Html, &'static str) {
+pub(crate) fn play_or_pause(is_playing: bool) -> (Html, &'static str) {
     match is_playing {
         true => (icon_html(PAUSE), "Pause"),
         false => (icon_html(PLAY), "Play"),
@@ -67,7 +67,7 @@ pub fn play_or_pause(is_playing: bool) -> (Html, &'static str) {
 }
 
 /// Begins to present.
-pub fn present(dispatch: &Dispatch) {
+pub(crate) fn present(dispatch: &Dispatch) {
     dispatch.dispatch(Presenting::Begin(presentation::presenter()));
     presentation::set(true);
 }

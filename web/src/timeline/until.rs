@@ -5,7 +5,8 @@ use dynamo_scene::words::until::{Group, until};
 use dynamo_session::session::Playback;
 use dynamo_session::trace::search::Search;
 use dynamo_sim::Time;
-use dynamo_sim::until::{Condition, names};
+use dynamo_sim::trace::Condition;
+use dynamo_sim::trace::until::names;
 
 use crate::kit::fields::{on_choose, on_submit};
 use crate::kit::prelude::*;
@@ -18,7 +19,7 @@ const FIRST: &str = "hint-kept";
 
 /// The props of [`RunUntil`].
 #[derive(Clone, PartialEq, Properties)]
-pub struct RunUntilProps {
+pub(crate) struct RunUntilProps {
     /// The nodes of the run.
     pub nodes: Vec<NodeId>,
     /// The running search, and the time up to which the run has been played.
@@ -27,7 +28,7 @@ pub struct RunUntilProps {
 
 /// The form to run on until an event happens.
 #[component]
-pub fn RunUntil(props: &RunUntilProps) -> Html {
+pub(crate) fn RunUntil(props: &RunUntilProps) -> Html {
     let dispatch = use_dispatch();
     let name = use_state_eq(|| FIRST);
     let node = use_state_eq(|| None::<NodeId>);

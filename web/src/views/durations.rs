@@ -1,6 +1,7 @@
 //! The latest requests as bars on one time scale, with the replicas' responses to the last.
 
-use dynamo_core::{Endpoint, Subject};
+use dynamo_core::Endpoint;
+use dynamo_core::id::Subject;
 use dynamo_lab::picture::time;
 use dynamo_session::shown::Shown;
 use dynamo_sim::TraceEvent;
@@ -15,13 +16,13 @@ const MOST_REQUESTS: usize = 2;
 /// How many records are searched for them.
 const RECENT: usize = 4_000;
 
-pub fn durations(shown: &Shown) -> Html {
+pub(crate) fn durations(shown: &Shown) -> Html {
     let run = shown.run.get();
     let (trace, first) = (run.trace(), shown.events.saturating_sub(RECENT));
     let mut requests: Vec<&RequestView> = Vec::new();
     for id in (first..shown.events).rev() {
         if let Some(TraceEvent::OperationEnded { request, .. }) =
-            trace.get(dynamo_sim::EventId(id as u32)).map(|it| &it.event)
+            trace.get(dynamo_sim::trace::EventId(id as u32)).map(|it| &it.event)
             && requests.len() < MOST_REQUESTS
         {
             requests.extend(shown.view.requests.get(request).map(|it| &**it));

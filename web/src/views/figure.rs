@@ -24,7 +24,7 @@ thread_local! {
 }
 
 /// The picture of the open view, if it has one.
-pub fn picture() -> Option<Figure> {
+pub(crate) fn picture() -> Option<Figure> {
     find(".figure").and_then(|_| DRAWN.with_borrow(Clone::clone))
 }
 

@@ -16,7 +16,7 @@ use crate::kit::tag;
 use crate::parts::marked_node;
 use crate::state::store::Dispatch;
 
-pub fn gossip(shown: &Shown, dispatch: &Dispatch) -> Html {
+pub(crate) fn gossip(shown: &Shown, dispatch: &Dispatch) -> Html {
     let view = &*shown.view;
     let line = |id, text: String| html! { <li>{ marked_node(dispatch, id) }{ " " }{ text }</li> };
     let rumour = shown.run.rumour(view, shown.pick.as_ref(), shown.entered);

@@ -12,7 +12,7 @@ use crate::words::more_keys;
 const FIRST: usize = 12;
 
 #[component]
-pub fn Hints(PanelProps { shown }: &PanelProps) -> Html {
+pub(crate) fn Hints(PanelProps { shown }: &PanelProps) -> Html {
     let (dispatch, most) = (use_dispatch(), use_state_eq(|| FIRST));
     let mut lines = Vec::new();
     for (holder, state) in shown.view.nodes.iter() {

@@ -21,12 +21,12 @@ const FIRST: usize = 25;
 const STATUSES: [Status; 5] =
     [Status::Current, Status::Stale, Status::Sibling, Status::Hint, Status::Empty];
 
-pub fn status_class(status: Status) -> &'static str {
+pub(crate) fn status_class(status: Status) -> &'static str {
     look(status).0
 }
 
 /// The puts on which a primary is behind, although none of its own versions is superseded.
-pub fn hidden_lack(copies: &Copies<'_>, row: &Row) -> Option<Vec<RequestId>> {
+pub(crate) fn hidden_lack(copies: &Copies<'_>, row: &Row) -> Option<Vec<RequestId>> {
     let (Role::Primary { .. }, Status::Current | Status::Sibling) = (row.role, row.status) else {
         return None;
     };
@@ -55,7 +55,7 @@ fn symbol(status: Option<Status>) -> Html {
 }
 
 #[component]
-pub fn AllKeys(PanelProps { shown }: &PanelProps) -> Html {
+pub(crate) fn AllKeys(PanelProps { shown }: &PanelProps) -> Html {
     let (dispatch, most, view) = (use_dispatch(), use_state_eq(|| FIRST), &shown.view);
     if view.minted.is_empty() {
         return nothing("No key has been written yet.");

@@ -24,7 +24,7 @@ const ROW: f64 = 16.0;
 const PERCENTILES: [(u64, &str); 3] = [(500, "median"), (990, "p99"), (999, "p99.9")];
 
 #[derive(PartialEq, Properties)]
-pub struct LatencyProps {
+pub(crate) struct LatencyProps {
     pub report: Rc<Report>,
     /// Whether it leaves room for the totals, with one line of text.
     #[prop_or_default]
@@ -32,7 +32,7 @@ pub struct LatencyProps {
 }
 
 #[component]
-pub fn Latency(LatencyProps { report, is_brief }: &LatencyProps) -> Html {
+pub(crate) fn Latency(LatencyProps { report, is_brief }: &LatencyProps) -> Html {
     let node = use_node_ref();
     let (width, _) = use_size(&node);
     html! { <section ref={node} class="chart-view">{ histogram(report, (width - LEFT).max(100.0), *is_brief) }</section> }

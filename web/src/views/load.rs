@@ -22,14 +22,14 @@ use crate::state::surface::Surface;
 const MOST_FLOWS: usize = 12;
 
 #[derive(PartialEq, Properties)]
-pub struct LoadProps {
+pub(crate) struct LoadProps {
     pub shown: Shown,
     /// Whether this is free play, which compares the ring with others that it could be.
     pub is_free: bool,
 }
 
 #[component]
-pub fn Load(LoadProps { shown, is_free }: &LoadProps) -> Html {
+pub(crate) fn Load(LoadProps { shown, is_free }: &LoadProps) -> Html {
     let (dispatch, view) = (use_dispatch(), &*shown.view);
     let placement = shown.run.placement(view, shown.client);
     let resized = placement.rebalance.as_ref().filter(|it| it.is_agreed && it.replicas > 0);

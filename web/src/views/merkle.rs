@@ -17,7 +17,7 @@ use super::summary::nothing;
 use crate::kit::prelude::*;
 
 /// The latest search, for an animated export or a poster.
-pub fn draw(sight: &Sight, size: (f64, f64)) -> Option<Picture> {
+pub(crate) fn draw(sight: &Sight, size: (f64, f64)) -> Option<Picture> {
     draw_in(Scope::BeforeRepair, sight, size)
 }
 
@@ -27,7 +27,7 @@ fn draw_in(scope: Scope, sight: &Sight, size: (f64, f64)) -> Option<Picture> {
 }
 
 /// The trees of two replicas. A new `key` resets what was chosen in them.
-pub fn merkle(shown: &Shown, key: String, is_free: bool) -> Html {
+pub(crate) fn merkle(shown: &Shown, key: String, is_free: bool) -> Html {
     let scope = match (is_free, shown.step_view.before_repair) {
         (true, _) => Scope::Cluster,
         (false, true) => Scope::BeforeRepair,

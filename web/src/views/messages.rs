@@ -4,14 +4,14 @@ use std::cell::OnceCell;
 use std::rc::Rc;
 
 use dynamo_scene::ladder::{Context, Events, Page, Scope, Source};
-use dynamo_scene::shape::Point;
+use dynamo_scene::pick::Pick;
+use dynamo_scene::shape::{Item, Point};
 use dynamo_scene::svg::Picture;
 use dynamo_scene::words::Names;
-use dynamo_scene::{Item, Pick};
 use dynamo_session::session::Select;
 use dynamo_session::shown::sight::Sight;
 use dynamo_session::trace::flags;
-use dynamo_sim::EventId;
+use dynamo_sim::trace::EventId;
 use web_sys::Element;
 
 use super::figure::{button, figure, sight, use_figure};
@@ -61,7 +61,7 @@ fn option_id(arrow: &Pick) -> Option<String> {
 }
 
 #[component]
-pub fn Messages(PanelProps { shown }: &PanelProps) -> Html {
+pub(crate) fn Messages(PanelProps { shown }: &PanelProps) -> Html {
     let (node, dispatch) = (use_node_ref(), use_dispatch());
     let (size, scale) = use_figure(&node);
     let chosen = use_state_eq(|| "key".to_string());
@@ -166,6 +166,6 @@ pub fn Messages(PanelProps { shown }: &PanelProps) -> Html {
 }
 
 /// The newest page of the focused key's messages.
-pub fn draw(sight: &Sight, size: (f64, f64)) -> Picture {
+pub(crate) fn draw(sight: &Sight, size: (f64, f64)) -> Picture {
     page(sight, &[], Scope::Key, &OnceCell::new(), sight.events, size).picture
 }

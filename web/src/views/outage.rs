@@ -25,7 +25,7 @@ const PROBLEMS: [(Prediction, &str); 4] = [
 ];
 
 /// Both tables, or nothing if there is no fault.
-pub fn outage(view: &View, placement: &Placement, dispatch: &Dispatch) -> Html {
+pub(crate) fn outage(view: &View, placement: &Placement, dispatch: &Dispatch) -> Html {
     let Some(outage) = &placement.outage else { return Html::default() };
     let inventory = &placement.inventory;
     html! { <div class="outage">{ risks(view, inventory, outage, dispatch) }{ working(view, inventory, outage, dispatch) }</div> }

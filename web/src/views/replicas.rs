@@ -2,7 +2,7 @@
 //! keys, it is the table of `keys.rs`.
 
 use dynamo_core::{Key, NodeId, Slot, Store};
-use dynamo_scene::Pick;
+use dynamo_scene::pick::Pick;
 use dynamo_scene::replicas::{Notation, Role, Row, Status, Version, rows};
 use dynamo_scene::steps::versions;
 use dynamo_scene::words::Names;
@@ -26,7 +26,7 @@ use crate::words::not_written;
 /// How many versions of a node are listed at first. Only a workload makes more.
 const FIRST: usize = 12;
 
-pub fn replicas(shown: &Shown) -> Html {
+pub(crate) fn replicas(shown: &Shown) -> Html {
     if shown.mode == Mode::Keys {
         return html! { <><AllKeys shown={shown.clone()} /><Hints shown={shown.clone()} /></> };
     }

@@ -1,9 +1,9 @@
 //! Compares the nodes' shares of the ring with those of other rings (4.2).
 
 use dynamo_core::{Member, Ring, Shared};
-use dynamo_scene::node_class;
 use dynamo_scene::overview::share;
 use dynamo_scene::overview::shares::{alternatives, heaviest, name, spread};
+use dynamo_scene::palette::node_class;
 use dynamo_session::session::{Action, Input};
 use dynamo_sim::english;
 
@@ -15,7 +15,7 @@ use crate::state::store::use_dispatch;
 const LETTER: f64 = 4.0;
 
 #[derive(PartialEq, Properties)]
-pub struct SharesProps {
+pub(crate) struct SharesProps {
     pub ring: Shared<Ring>,
     /// The rings that the run has had. Without them, it has those that the cluster could have,
     /// which would answer the questions of a lesson.
@@ -25,7 +25,7 @@ pub struct SharesProps {
 }
 
 #[component]
-pub fn Shares(SharesProps { ring, earlier, can_rehash }: &SharesProps) -> Html {
+pub(crate) fn Shares(SharesProps { ring, earlier, can_rehash }: &SharesProps) -> Html {
     let onclick = use_dispatch().callback::<MouseEvent>(Action::InTurn(Input::Tokens(1)));
     let mut replay = can_rehash.then(|| tag::button("link", "Try it", onclick));
     let mut rows = match earlier {

@@ -6,7 +6,7 @@ use dynamo_check::audit::health::Outcome;
 use dynamo_core::Duration;
 use dynamo_lab::health::Interval;
 use dynamo_lab::histogram::TOO_FEW_SAMPLES;
-use dynamo_scene::cost::TARGET;
+use dynamo_scene::inspect::cost::TARGET;
 use dynamo_session::selection::Mode;
 use dynamo_session::shown::Shown;
 
@@ -21,13 +21,13 @@ use crate::kit::text::length;
 const OUTAGE_LEGEND: &str = "On the ring, a spoke is a key, ● a replica in reach and × one out of reach. Load counts the keys that still work.";
 
 #[derive(PartialEq, Properties)]
-pub struct TrafficProps {
+pub(crate) struct TrafficProps {
     pub shown: Shown,
     pub totals: Option<Html>,
 }
 
 #[component]
-pub fn Traffic(TrafficProps { shown, totals }: &TrafficProps) -> Html {
+pub(crate) fn Traffic(TrafficProps { shown, totals }: &TrafficProps) -> Html {
     // The table reads every request, so it is not rendered while it is folded.
     let is_open = use_state_eq(|| false);
     let toggle = {

@@ -9,7 +9,7 @@ mod seen;
 mod typed;
 
 use dynamo_core::{Key, RequestId};
-use dynamo_scene::history::{History, Version};
+use dynamo_scene::inspect::history::{History, Version};
 use dynamo_scene::replicas::{Notation, merged};
 use dynamo_scene::steps::versions;
 use dynamo_session::selection::step_view::Scheme;
@@ -34,7 +34,7 @@ const FIRST: usize = 12;
 const IN_VIEW: usize = 7;
 
 #[component]
-pub fn Versions(PanelProps { shown }: &PanelProps) -> Html {
+pub(crate) fn Versions(PanelProps { shown }: &PanelProps) -> Html {
     let other = use_state_eq(|| shown.step_view.scheme);
     let on_choose = use_callback(other.setter(), |scheme, other| other.set(scheme));
     let own = Scheme::of(&shown.run.get().script().setup);

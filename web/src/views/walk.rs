@@ -1,7 +1,7 @@
 //! The tokens on the walk from a key, when it skips a further token of a node that it has met (4.3).
 
 use dynamo_core::{Key, NodeId, Ring};
-use dynamo_scene::node_class;
+use dynamo_scene::palette::node_class;
 use dynamo_sim::View;
 use itertools::Itertools;
 use yew::prelude::*;
@@ -28,7 +28,7 @@ fn tokens(ring: &Ring, key: &Key, primaries: &[NodeId]) -> Vec<(NodeId, Option<u
     passed.map(|(_, node, rank)| (node, rank)).collect()
 }
 
-pub fn skipped_tokens(view: &View, key: &Key, primaries: &[NodeId]) -> Html {
+pub(crate) fn skipped_tokens(view: &View, key: &Key, primaries: &[NodeId]) -> Html {
     let tokens = tokens(&view.ring, key, primaries);
     if tokens.len() <= primaries.len() || tokens.len() > MOST {
         return html! {};

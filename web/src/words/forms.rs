@@ -8,7 +8,7 @@ pub(crate) const W_LABEL: &str = "W: acknowledgements per put";
 pub(crate) const SCRIPT_LABEL: &str = "Script of this run";
 
 /// The fields of a workload, in the order of a script: name, label, hint.
-pub const LOAD_FIELDS: [(&str, &str, &str); 6] = [
+pub(crate) const LOAD_FIELDS: [(&str, &str, &str); 6] = [
     ("clients", "Clients", "c1, c2, ... take turns; at most 64."),
     ("rate", RATE_LABEL, "Mean rate across all clients."),
     ("reads", "Read fraction", "From 0 to 1."),

@@ -1,7 +1,7 @@
 //! Texts for cutting by hand, and for single links.
 
 use dynamo_core::Endpoint;
-use dynamo_scene::Stops;
+use dynamo_scene::stage::Stops;
 use dynamo_scene::words::Names;
 use dynamo_sim::View;
 use dynamo_sim::script::LinkCommand;
@@ -10,7 +10,7 @@ use itertools::Itertools;
 const RATE_HINT: &str = "From 0 to 0.9. Leave empty to use the network setting.";
 
 /// The directions in which messages can be stopped.
-pub const STOPS: [(Stops, &str); 3] = [
+pub(crate) const STOPS: [(Stops, &str); 3] = [
     (Stops::Both, "both directions"),
     (Stops::Sent, "outgoing only"),
     (Stops::Received, "incoming only"),
@@ -21,7 +21,7 @@ fn names(view: &View, these: &[Endpoint]) -> String {
 }
 
 /// Says which nodes and clients are marked.
-pub fn marked(view: &View, these: &[Endpoint]) -> String {
+pub(crate) fn marked(view: &View, these: &[Endpoint]) -> String {
     match these {
         [] => "No node is marked: press X on a node, or draw around some nodes.".to_string(),
         these => format!("Marked: {}.", names(view, these)),
@@ -29,7 +29,7 @@ pub fn marked(view: &View, these: &[Endpoint]) -> String {
 }
 
 /// The label of the button that cuts off the marked ones.
-pub fn cut_off(view: &View, these: &[Endpoint]) -> String {
+pub(crate) fn cut_off(view: &View, these: &[Endpoint]) -> String {
     const MOST: usize = 4;
     match these.len() {
         ..=MOST => format!("Isolate {}", names(view, these)),
@@ -40,7 +40,7 @@ pub fn cut_off(view: &View, these: &[Endpoint]) -> String {
 // Single links.
 
 /// The fields of a link, in the order of a script: name, label, hint.
-pub const LINK_FIELDS: [(&str, &str, &str); 3] = [
+pub(crate) const LINK_FIELDS: [(&str, &str, &str); 3] = [
     (
         "latency",
         "Link latency",
@@ -51,7 +51,12 @@ pub const LINK_FIELDS: [(&str, &str, &str); 3] = [
 ];
 
 /// The state of a link.
-pub fn link(from: Endpoint, to: Endpoint, is_cut: bool, rule: Option<&LinkCommand>) -> String {
+pub(crate) fn link(
+    from: Endpoint,
+    to: Endpoint,
+    is_cut: bool,
+    rule: Option<&LinkCommand>,
+) -> String {
     let cut = if is_cut { " It is blocked." } else { "" };
     match rule {
         None => format!("{from} to {to} uses the network settings.{cut}"),

@@ -1,15 +1,15 @@
 //! Texts for version graphs, Merkle trees, costs, and the views of single nodes.
 
 use dynamo_core::{Duration, Key, NodeId, RequestId, Timer};
-use dynamo_scene::cost::{Awaited, Cost, Wait};
-use dynamo_scene::eyes;
-use dynamo_scene::history::Holder;
+use dynamo_scene::inspect::cost::{Awaited, Cost, Wait};
+use dynamo_scene::inspect::history::Holder;
 use dynamo_scene::letters::Letters;
+use dynamo_scene::stage::belief;
 use dynamo_scene::words::Names;
 use dynamo_sim::{Time, View, transcript};
 
 /// How a node holds a version, as the end of `n3 ...`.
-pub fn holder(view: &View, holder: &Holder) -> String {
+pub(crate) fn holder(view: &View, holder: &Holder) -> String {
     let mut text =
         holder.owner.map(|it| format!(" (hint for {})", view.name(it))).unwrap_or_default();
     if !holder.is_durable {
@@ -29,12 +29,12 @@ fn differences(view: &View, focus: Option<&Key>, node: NodeId) -> Vec<String> {
         let letters: Vec<String> = puts.iter().filter_map(name).collect();
         letters.join(" ")
     };
-    let all = eyes::differences(view, node, focus);
-    all.iter().map(|it| eyes::said(it, node, &letters, Names::of(view))).collect()
+    let all = belief::differences(view, node, focus);
+    all.iter().map(|it| belief::said(it, node, &letters, Names::of(view))).collect()
 }
 
 /// The same in one sentence.
-pub fn eyes(view: &View, focus: Option<&Key>, node: NodeId) -> String {
+pub(crate) fn eyes(view: &View, focus: Option<&Key>, node: NodeId) -> String {
     let all = differences(view, focus, node);
     match all.as_slice() {
         [] => format!("{}'s local view is up to date.", view.name(node)),
@@ -44,12 +44,12 @@ pub fn eyes(view: &View, focus: Option<&Key>, node: NodeId) -> String {
 }
 
 /// A length of time in milliseconds.
-pub fn millis(length: Duration) -> String {
+pub(crate) fn millis(length: Duration) -> String {
     format!("{} ms", transcript::millis(Time(length.as_micros())))
 }
 
 /// How many messages an operation sent, and how many of them after its end.
-pub fn messages(cost: &Cost) -> String {
+pub(crate) fn messages(cost: &Cost) -> String {
     match cost.afterwards {
         0 => cost.messages.to_string(),
         after => format!("{}, {after} of them after the response", cost.messages),
@@ -57,8 +57,8 @@ pub fn messages(cost: &Cost) -> String {
 }
 
 /// How long an operation took, and whether that is within the target.
-pub fn took(length: Duration) -> String {
-    let is_over = length > dynamo_scene::cost::TARGET;
+pub(crate) fn took(length: Duration) -> String {
+    let is_over = length > dynamo_scene::inspect::cost::TARGET;
     format!(
         "{}, {} the paper’s 300 ms SLA",
         millis(length),
@@ -67,7 +67,7 @@ pub fn took(length: Duration) -> String {
 }
 
 /// What an operation waited for.
-pub fn awaited(wait: &Wait) -> String {
+pub(crate) fn awaited(wait: &Wait) -> String {
     match &wait.what {
         Awaited::Message(kind, from, to) => format!("{kind} in flight from {from} to {to}"),
         Awaited::Disk(node) => format!("disk I/O on {node}"),
@@ -79,7 +79,7 @@ pub fn awaited(wait: &Wait) -> String {
 }
 
 /// The CSS class of a wait.
-pub fn sort_of(wait: &Wait) -> &'static str {
+pub(crate) fn sort_of(wait: &Wait) -> &'static str {
     match wait.what {
         Awaited::Message(..) => "wait-message",
         Awaited::Disk(_) => "wait-disk",

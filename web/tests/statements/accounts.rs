@@ -5,7 +5,8 @@ use dynamo_check::audit::Audit;
 use dynamo_check::diagnosis::{Ground, grounds};
 use dynamo_core::Fact;
 use dynamo_sim::account::{Account, Claim, End, Statement};
-use dynamo_sim::{EventId, Run, TraceEvent, View};
+use dynamo_sim::trace::EventId;
+use dynamo_sim::{Run, TraceEvent, View};
 
 use super::proofs::Proof;
 use super::raw::Raw;

@@ -9,8 +9,9 @@ use dynamo_scene::overview::Mode;
 use dynamo_session::tour::chapter::Chapter;
 use dynamo_session::tour::insight::Insight;
 use dynamo_session::trace::shared::SharedRun;
+use dynamo_sim::history::Tree;
 use dynamo_sim::view::RequestView;
-use dynamo_sim::{Moment, Script, Tree};
+use dynamo_sim::{Moment, Script};
 use dynamo_web::panels::answer::{Control, card};
 
 use super::{read, runs, shown, stage};

@@ -3,17 +3,16 @@
 
 use std::collections::BTreeSet;
 
-use dynamo_core::node::get::GetOutcome;
-use dynamo_core::node::put::{PutOutcome, PutReply};
+use dynamo_core::clock::Dot;
+use dynamo_core::message::{GetOutcome, MessageName, PutOutcome, PutReply};
 use dynamo_core::{
-    Dot, Endpoint, Fact, Key, Message, MessageName, NodeId, Operation, Outcome, RequestId,
-    Versioning, Versions,
+    Endpoint, Fact, Key, Message, NodeId, Operation, Outcome, RequestId, Versioning, Versions,
 };
 use dynamo_scene::steps::noted;
 use dynamo_sim::script::ContextChoice;
-use dynamo_sim::trace::{Access, DiskFault, Ended};
+use dynamo_sim::trace::{Access, DiskFault, Ended, EventId, Trace};
 use dynamo_sim::view::RequestView;
-use dynamo_sim::{EventId, Trace, TraceEvent, View};
+use dynamo_sim::{TraceEvent, View};
 
 pub use crate::integration::driver::key;
 

@@ -2,14 +2,13 @@
 
 use dynamo_check::audit::Flag;
 use dynamo_check::diagnosis::Ground;
-use dynamo_core::{
-    Change, Fact, NodeId, Operation, Outcome, Replica, RequestId, Strictness, Versioning,
-};
+use dynamo_core::ring::Replica;
+use dynamo_core::{Change, Fact, NodeId, Operation, Outcome, RequestId, Strictness, Versioning};
 use dynamo_scene::steps::noted;
 use dynamo_sim::machine::MachineFault;
 use dynamo_sim::script::ContextChoice;
-use dynamo_sim::trace::{Access, Ended};
-use dynamo_sim::{Command, EventId, TraceEvent};
+use dynamo_sim::trace::{Access, Ended, EventId};
+use dynamo_sim::{Command, TraceEvent};
 
 use super::raw::Raw;
 
@@ -165,7 +164,7 @@ pub fn holds(raw: &Raw<'_>, flag: &Flag, ground: &Ground) -> bool {
                         | Command::Misplace(..)
                         | Command::Rot(..)
                 )
-            }) || config.engine == dynamo_core::EngineKind::Buffered
+            }) || config.engine == dynamo_core::storage::EngineKind::Buffered
         }
         Ground::OldMessage(_) => is_collected(),
         Ground::Outsider(_) => changes().next().is_some(),

@@ -1,19 +1,20 @@
 //! What makes each claim about a request true. The matches are exhaustive, so a new kind of claim
 //! does not compile without its check.
 
-use dynamo_core::MessageKind::{self, BufferedAck, GetReply, PutReply, ReadReply, WriteAck};
-use dynamo_core::{
-    Detector, Endpoint, Fact, Message, NodeId, NotFound, Outcome, Refusal, RequestId, Strictness,
-};
+use dynamo_core::config::Detector;
+use dynamo_core::effect::Refusal;
+use dynamo_core::message::MessageKind;
+use dynamo_core::message::MessageKind::{BufferedAck, GetReply, PutReply, ReadReply, WriteAck};
+use dynamo_core::{Endpoint, Fact, Message, NodeId, NotFound, Outcome, RequestId, Strictness};
 use dynamo_scene::steps::noted;
 use dynamo_sim::account::{
     Claim, Discount, Fault, Forwarding, Halt, Obstacle, RingCount, Skip, Statement,
 };
 use dynamo_sim::machine::MachineFault;
 use dynamo_sim::script::MAX_TIME;
-use dynamo_sim::settings::Settings;
-use dynamo_sim::trace::{Access, Started};
-use dynamo_sim::{Command, EventId, TraceEvent};
+use dynamo_sim::trace::{Access, EventId, Started};
+use dynamo_sim::view::Settings;
+use dynamo_sim::{Command, TraceEvent};
 
 use super::raw::{Raw, Sent};
 
@@ -197,7 +198,7 @@ impl Proof<'_> {
     }
 
     /// The preference list of the node that noted the cited record. A client library has none.
-    fn list(&self) -> Option<dynamo_core::PreferenceList> {
+    fn list(&self) -> Option<dynamo_core::ring::PreferenceList> {
         let record = self.raw.record(self.statement.proof);
         let TraceEvent::Noted { node, .. } = record.event else { return None };
         let view = self.raw.run.view_at(record.moment);
@@ -209,7 +210,7 @@ impl Proof<'_> {
     }
 
     fn forwards(&self, by: NodeId, to: NodeId, why: Forwarding) -> bool {
-        use dynamo_core::CoordinatorChoice::{Fastest, First};
+        use dynamo_core::config::CoordinatorChoice::{Fastest, First};
         let (raw, request, at) = (self.raw, self.request, self.statement.at);
         let has_sent = |from: NodeId, to: NodeId| {
             raw.sent(request, at)
@@ -279,7 +280,7 @@ impl Proof<'_> {
             Obstacle::Held => dues().any(|due| due >= MAX_TIME),
             Obstacle::Stalled => raw.links(at).clogs.holds_back(from, to) && dues().any(|due| due <= raw.time(at)),
             Obstacle::Paused => receiver.is_some_and(|node| {
-                let was_paused = |(id, record): (EventId, &dynamo_sim::Record)| {
+                let was_paused = |(id, record): (EventId, &dynamo_sim::trace::Record)| {
                     matches!(record.event, TraceEvent::CommandApplied { command: Command::Machine(of, MachineFault::Resume), .. } if of == node)
                         && id > *proof && dues().any(|due| due <= record.moment.time)
                 };
@@ -297,7 +298,7 @@ impl Proof<'_> {
                     _ => None,
                 });
                 let boot = receiver.and_then(|node| raw.process(node, at)).map(|id| &raw.record(id).event);
-                let is_reply = |(name, message): (&dynamo_core::MessageName, &Message)| {
+                let is_reply = |(name, message): (&dynamo_core::message::MessageName, &Message)| {
                     matches!((message, boot), (Message::History(news), Some(TraceEvent::NodeStarted { boot })) if news.task.boot == *boot)
                         && name.to == to && awaited.iter().any(|node| name.from == (*node).into())
                 };

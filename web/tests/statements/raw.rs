@@ -2,15 +2,14 @@
 
 use std::collections::BTreeMap;
 
-use dynamo_core::{
-    Endpoint, Fact, Message, MessageKind, MessageName, NodeId, Operation, Outcome, RequestId,
-    Subject,
-};
+use dynamo_core::id::Subject;
+use dynamo_core::message::{MessageKind, MessageName};
+use dynamo_core::{Endpoint, Fact, Message, NodeId, Operation, Outcome, RequestId};
 use dynamo_scene::steps::noted;
 use dynamo_sim::links::Links;
 use dynamo_sim::machine::MachineState;
-use dynamo_sim::trace::{Ended, Loss, Started};
-use dynamo_sim::{Command, EventId, Record, Run, Time, TraceEvent};
+use dynamo_sim::trace::{Ended, EventId, Loss, Record, Started};
+use dynamo_sim::{Command, Run, Time, TraceEvent};
 
 /// A message of a request, with all its duplicates.
 pub struct Sent<'a> {

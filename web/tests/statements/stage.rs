@@ -5,8 +5,9 @@ use std::collections::BTreeSet;
 use dynamo_core::{ClientId, Endpoint, Key, NodeId, RequestId, Timer, Versioning};
 use dynamo_scene::layout::Size;
 use dynamo_scene::overview::Mode;
-use dynamo_scene::stage::Trail;
-use dynamo_scene::{Item, Layer, Pick, Touch};
+use dynamo_scene::pick::Pick;
+use dynamo_scene::shape::{Item, Touch};
+use dynamo_scene::stage::{Layer, Trail};
 use dynamo_session::selection::Selection;
 use dynamo_session::shown::Shown;
 use dynamo_session::shown::sight::{Frame, Sight};
@@ -142,7 +143,7 @@ fn judge_client(text: &str, id: RequestId, facts: &Facts<'_>, verdicts: &mut Ver
     } else if text.contains("timed out") || text.contains("not confirmed") {
         let is_true = matches!(
             facts.ended(id),
-            Some(Ended::Unknown(_) | Ended::Failed(dynamo_core::Refusal::NoAnswer))
+            Some(Ended::Unknown(_) | Ended::Failed(dynamo_core::effect::Refusal::NoAnswer))
         );
         judge("client: unknown", is_true);
     }

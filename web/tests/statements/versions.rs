@@ -1,7 +1,7 @@
 //! The relations in Versions.
 
 use dynamo_core::{RequestId, Versioning};
-use dynamo_scene::history::History;
+use dynamo_scene::inspect::history::History;
 use dynamo_scene::replicas::Notation;
 use dynamo_session::shown::Shown;
 use dynamo_web::views::versions::graph::Graph;

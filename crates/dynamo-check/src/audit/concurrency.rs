@@ -2,7 +2,8 @@
 
 use std::fmt::Display;
 
-use dynamo_sim::{EventId, View};
+use dynamo_sim::View;
+use dynamo_sim::trace::EventId;
 
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::{Endpoint, NodeId, RequestId, Versioning};
@@ -53,7 +54,6 @@ impl Unseen {
     }
 
     /// The same for the versioning scheme of a view. Last write wins uses no contexts.
-    #[doc(hidden)]
     pub fn describe_in(self, view: &View, put: RequestId) -> String {
         if view.settings.config.versions != Versioning::Newest {
             return self.describe(put);
@@ -90,7 +90,7 @@ pub(super) struct LastRead {
 }
 
 impl LastRead {
-    pub fn after(previous: Option<LastRead>, due: usize, returned: Set<RequestId>) -> Self {
+    pub(crate) fn after(previous: Option<LastRead>, due: usize, returned: Set<RequestId>) -> Self {
         let mut earlier = Vec::new();
         if let Some(previous) = previous {
             earlier = previous.earlier;

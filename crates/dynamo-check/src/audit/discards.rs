@@ -1,8 +1,8 @@
 //! The acknowledged writes that last write wins dropped, although no other write was based on them.
 
 use dynamo_core::{Key, RequestId};
-use dynamo_sim::trace::Access;
-use dynamo_sim::{EventId, View};
+use dynamo_sim::View;
+use dynamo_sim::trace::{Access, EventId};
 
 use super::Audit;
 use crate::by_request::ByRequest;
@@ -60,7 +60,7 @@ pub(super) struct Discards {
 }
 
 impl Discards {
-    pub fn disk_changed(&mut self, id: EventId, change: &Change, oracle: &Oracle) {
+    pub(crate) fn disk_changed(&mut self, id: EventId, change: &Change, oracle: &Oracle) {
         let (Cause::Write, Some(winner)) = (change.cause, change.held.iter().next()) else {
             return;
         };
@@ -77,7 +77,13 @@ impl Discards {
         }
     }
 
-    pub fn acknowledged(&mut self, event: EventId, write: RequestId, key: &Key, oracle: &Oracle) {
+    pub(crate) fn acknowledged(
+        &mut self,
+        event: EventId,
+        write: RequestId,
+        key: &Key,
+        oracle: &Oracle,
+    ) {
         // A put that already loses on its coordinator changes no disk.
         if oracle.puts.overruled(write).is_some() && !oracle.live(key).contains(&write) {
             let stored = oracle.places(key).flat_map(|it| it.1.siblings());

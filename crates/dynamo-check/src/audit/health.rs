@@ -4,8 +4,9 @@ mod bands;
 
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::{ClientId, Duration, NodeId, RequestId, Sibling, Store};
+use dynamo_sim::trace::{EventId, Record, Trace};
 use dynamo_sim::view::requests::{Completed, Requests};
-use dynamo_sim::{EventId, Moment, Record, Setup, Time, Trace, TraceEvent};
+use dynamo_sim::{Moment, Setup, Time, TraceEvent};
 
 use super::{Anomaly, Audit};
 use crate::memberships::Memberships;

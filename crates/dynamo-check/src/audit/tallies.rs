@@ -1,7 +1,7 @@
 //! The counters that compare two runs, with the audit's verdict on stale reads.
 
 use dynamo_sim::Run;
-use dynamo_sim::tally::Tallies;
+use dynamo_sim::trace::tally::Tallies;
 
 use super::Audit;
 

@@ -1,9 +1,10 @@
 //! Why a membership change may fail, or a request may fail in a healthy cluster.
 
-use dynamo_core::{
-    Duration, Endpoint, Key, Membership, NodeId, PreferenceList, RequestId, Stamp, Strictness,
-};
-use dynamo_sim::{Command, EventId};
+use dynamo_core::membership::{Membership, Stamp};
+use dynamo_core::ring::PreferenceList;
+use dynamo_core::{Duration, Endpoint, Key, NodeId, RequestId, Strictness};
+use dynamo_sim::Command;
+use dynamo_sim::trace::EventId;
 
 use super::faults::Fault;
 use super::{Evidence, Known, NOW, Reason, Source, ring_change};

@@ -3,13 +3,14 @@
 
 use std::mem::discriminant;
 
-use dynamo_core::{
-    Change, Duration, Endpoint, Fact, Knob, MessageName, NodeId, RequestId, Subject,
-};
+use dynamo_core::id::Subject;
+use dynamo_core::knob::Knob;
+use dynamo_core::message::MessageName;
+use dynamo_core::{Change, Duration, Endpoint, Fact, NodeId, RequestId};
 use dynamo_sim::machine::MachineFault::{self, Clock, Fill, Free, Pause, Resume};
 use dynamo_sim::script::{Cut, MessageFault, Rate, Setting};
-use dynamo_sim::trace::Loss;
-use dynamo_sim::{Command, EventId, Record, Setup, Time, TraceEvent};
+use dynamo_sim::trace::{EventId, Loss, Record};
+use dynamo_sim::{Command, Setup, Time, TraceEvent};
 
 use crate::conditions::is_wrong_on_purpose;
 use crate::model::departing;

@@ -2,9 +2,10 @@
 
 use std::mem::take;
 
-use dynamo_core::{Change as MembershipChange, Membership, NodeId};
-use dynamo_sim::disk::DiskFault;
-use dynamo_sim::{Command, EventId, Record, Setup, TraceEvent};
+use dynamo_core::membership::Membership;
+use dynamo_core::{Change as MembershipChange, NodeId};
+use dynamo_sim::trace::{DiskFault, EventId, Record};
+use dynamo_sim::{Command, Setup, TraceEvent};
 
 use super::{Faults, Revivals, Trails};
 use crate::activity::Activity;

@@ -6,8 +6,7 @@
 
 use dynamo_core::collections::Set;
 use dynamo_core::{RequestId, Strictness};
-use dynamo_sim::EventId;
-use dynamo_sim::trace::Started;
+use dynamo_sim::trace::{EventId, Started};
 
 use super::replicas::removal;
 use super::{Evidence, Known, Overruled, Reason, Source, ring_change};

@@ -8,12 +8,14 @@
 //! replay has it only for a reason that the original lacks, such as a fallback that only the replay
 //! uses.
 
-use dynamo_core::{Detector, Duration, Endpoint, NodeId};
+use dynamo_core::config::Detector;
+use dynamo_core::{Duration, Endpoint, NodeId};
 use dynamo_sim::machine::MachineFault::{Clock, Free, Resume, Slow, Snapshot};
 use dynamo_sim::script::{Cut, LinkCommand, MessageFault, Rate, Setting};
-use dynamo_sim::settings::Settings;
-use dynamo_sim::trace::EVENT_WORK;
-use dynamo_sim::{Command, EventId, Moment, Progress, Record, Recorder, Run, Script, Setup, World};
+use dynamo_sim::trace::{EVENT_WORK, EventId, Record, Recorder};
+use dynamo_sim::view::Settings;
+use dynamo_sim::world::{Progress, World};
+use dynamo_sim::{Command, Moment, Run, Script, Setup};
 
 use super::faults::Fault;
 use super::search::search;

@@ -1,7 +1,7 @@
 //! Why a primary lacks a write, and what changed the primaries of a key.
 
 use dynamo_core::{Change, Key, NodeId, RequestId, Store};
-use dynamo_sim::EventId;
+use dynamo_sim::trace::EventId;
 
 use super::{Evidence, Known, Reason, Source, source_of};
 use crate::model::{Reply, Round};

@@ -1,10 +1,10 @@
 //! What may carry a deleted value past the collection of its tombstone.
 
 use dynamo_core::collections::{Map, Set};
-use dynamo_core::node::get::{GetOutcome, GetReply};
+use dynamo_core::message::{GetOutcome, GetReply};
 use dynamo_core::{Duration, Endpoint, Message, NodeId, RequestId};
-use dynamo_sim::trace::{Access, DiskFault};
-use dynamo_sim::{EventId, Record, Time, TraceEvent};
+use dynamo_sim::trace::{Access, DiskFault, EventId, Record};
+use dynamo_sim::{Time, TraceEvent};
 
 use super::{Known, NOW, Source, source_of};
 use crate::by_request::insert_all;

@@ -2,11 +2,12 @@
 //! operation that went wrong, and so to its fault.
 
 use dynamo_core::collections::{Map, Set};
-use dynamo_core::{
-    Duration, Endpoint, Fact, Message, NodeId, Refusal, RequestId, Subject, TaskKind, Timer,
-};
+use dynamo_core::effect::Refusal;
+use dynamo_core::id::{Subject, TaskKind};
+use dynamo_core::{Duration, Endpoint, Fact, Message, NodeId, RequestId, Timer};
 use dynamo_sim::script::MessageFault;
-use dynamo_sim::{EventId, Record, Time, TraceEvent};
+use dynamo_sim::trace::{EventId, Record};
+use dynamo_sim::{Time, TraceEvent};
 
 use super::faults::Link;
 use super::{Known, NOW, Source, is_fenced, ring_change};

@@ -1,8 +1,8 @@
 //! What a check has reported so far.
 
 use dynamo_core::RequestId;
-use dynamo_sim::trace::Ended;
-use dynamo_sim::{EventId, Finding, Moment, Record, Status, TraceEvent};
+use dynamo_sim::trace::{Ended, EventId, Record};
+use dynamo_sim::{Finding, Moment, Status, TraceEvent};
 
 use crate::causes::Evidence;
 use crate::known::Known;

@@ -2,7 +2,8 @@
 //! without [`Evidence`].
 
 use dynamo_core::{Operation, RequestId};
-use dynamo_sim::{EventId, Finding, Moment, Record, Status, Time};
+use dynamo_sim::trace::{EventId, Record};
+use dynamo_sim::{Finding, Moment, Status, Time};
 
 use super::{Breach, Breaches, Named};
 use crate::causes::Evidence;

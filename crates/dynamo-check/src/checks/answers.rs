@@ -6,19 +6,19 @@
 
 use dynamo_core::collections::Map;
 use dynamo_core::{Fact, NodeId, RequestId};
-use dynamo_sim::trace::Ended;
-use dynamo_sim::{EventId, Finding, TraceEvent};
+use dynamo_sim::trace::{Ended, EventId};
+use dynamo_sim::{Finding, TraceEvent};
 
 use crate::causes::Evidence;
 use crate::check::property::{Property, Step};
 use crate::known::Known;
 
 /// The name in run texts and links.
-pub const NAME: &str = "answers";
+pub(crate) const NAME: &str = "answers";
 
 /// The check.
 #[derive(Clone, Debug, Default)]
-pub struct Answers {
+pub(crate) struct Answers {
     /// Puts whose clients were told that they certainly failed, and when.
     failed: Map<RequestId, EventId>,
     /// When coordinators refused puts.

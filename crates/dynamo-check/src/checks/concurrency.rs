@@ -15,11 +15,11 @@ use crate::check::property::{Property, Step};
 use crate::oracle::{Change, Oracle, writers};
 
 /// The name in run texts and links.
-pub const NAME: &str = "concurrency";
+pub(crate) const NAME: &str = "concurrency";
 
 /// The check.
 #[derive(Clone, Debug, Default)]
-pub struct Concurrency;
+pub(crate) struct Concurrency;
 
 /// A sibling that another one had seen.
 fn outdated(siblings: &Set<RequestId>, oracle: &Oracle) -> Option<RequestId> {

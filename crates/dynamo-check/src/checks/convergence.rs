@@ -11,7 +11,8 @@
 
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::{Key, NodeId, RequestId, Store, Versions};
-use dynamo_sim::{EventId, Finding, Settled, Setup, Status, Time, TraceEvent};
+use dynamo_sim::trace::{EventId, Settled};
+use dynamo_sim::{Finding, Setup, Status, Time, TraceEvent};
 
 use crate::by_request::{ByRequest, insert_all};
 use crate::causes::Evidence;
@@ -21,11 +22,11 @@ use crate::known::Known;
 use crate::oracle::{Oracle, Place, puts_in};
 
 /// The name in run texts and links.
-pub const NAME: &str = "convergence";
+pub(crate) const NAME: &str = "convergence";
 
 /// The check.
 #[derive(Clone, Debug)]
-pub struct Convergence {
+pub(crate) struct Convergence {
     changed: Map<Key, EventId>,
     /// When N replicas of each key were last equal, with no other copy.
     equal: Map<Key, EventId>,
@@ -37,7 +38,7 @@ pub struct Convergence {
 
 impl Convergence {
     /// The check for runs with this setup.
-    pub fn new(_: &Setup) -> Self {
+    pub(crate) fn new(_: &Setup) -> Self {
         let (changed, equal, touched) = Default::default();
         Convergence { changed, equal, touched, last_end: Time::ZERO }
     }

@@ -11,19 +11,19 @@ use std::collections::VecDeque;
 
 use dynamo_core::Node;
 use dynamo_sim::script::MAX_TIME;
-use dynamo_sim::{
-    Actor, EventId, Finding, Progress, Record, Recorder, Script, Status, Time, World,
-};
+use dynamo_sim::trace::{EventId, Record, Recorder};
+use dynamo_sim::world::{Actor, Progress, World};
+use dynamo_sim::{Finding, Script, Status, Time};
 
 use crate::check::property::{Property, Step, Verdict};
 use crate::known::Known;
 
 /// The name in run texts and links.
-pub const NAME: &str = "determinism";
+pub(crate) const NAME: &str = "determinism";
 
 /// The check, for runs with `A` as their nodes.
 #[derive(Clone, Debug)]
-pub struct Determinism<A = Node> {
+pub(crate) struct Determinism<A = Node> {
     world: World<A>,
     /// What the second play gave and the run has not shown yet.
     ahead: Ahead,
@@ -42,7 +42,7 @@ impl Recorder for Ahead {
 
 impl<A: Actor> Determinism<A> {
     /// The check for runs of this script.
-    pub fn new(script: &Script) -> Self {
+    pub(crate) fn new(script: &Script) -> Self {
         let mut ahead = Ahead::default();
         let world = World::with_actors(script, &mut ahead);
         Determinism { world, ahead, last: None, differs: false }

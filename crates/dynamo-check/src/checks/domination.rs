@@ -4,7 +4,8 @@
 //! that had seen it. Judged at every write, also at one that a disk ignores as known. Where versions
 //! have dots, each of the two dots of a put that was sent again is judged by itself.
 
-use dynamo_core::{Dot, RequestId, Versioning};
+use dynamo_core::clock::Dot;
+use dynamo_core::{RequestId, Versioning};
 use dynamo_sim::{Finding, Setup};
 
 use crate::causes::Evidence;
@@ -12,17 +13,17 @@ use crate::check::property::{Property, Step};
 use crate::oracle::{Cause, Change, Oracle};
 
 /// The name in run texts and links.
-pub const NAME: &str = "domination";
+pub(crate) const NAME: &str = "domination";
 
 /// The check.
 #[derive(Clone, Debug)]
-pub struct Domination {
+pub(crate) struct Domination {
     has_dots: bool,
 }
 
 impl Domination {
     /// The check for runs with this setup.
-    pub fn new(setup: &Setup) -> Self {
+    pub(crate) fn new(setup: &Setup) -> Self {
         Domination { has_dots: setup.config.versions == Versioning::Dotted }
     }
 

@@ -9,8 +9,8 @@
 
 use dynamo_core::collections::Set;
 use dynamo_core::{Key, RequestId};
-use dynamo_sim::trace::Ended;
-use dynamo_sim::{Finding, Status, Time, TraceEvent, Wait};
+use dynamo_sim::trace::{Ended, Wait};
+use dynamo_sim::{Finding, Status, Time, TraceEvent};
 
 use crate::causes::Evidence;
 use crate::check::property::{Property, Step, Verdict};
@@ -25,11 +25,11 @@ pub(crate) const STRANDED: Detail = Detail::fixed(
 );
 
 /// The name in run texts and links.
-pub const NAME: &str = "durability";
+pub(crate) const NAME: &str = "durability";
 
 /// The check.
 #[derive(Clone, Debug, Default)]
-pub struct Durability {
+pub(crate) struct Durability {
     lost: Set<RequestId>,
 }
 

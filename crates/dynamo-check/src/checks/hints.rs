@@ -24,11 +24,11 @@ use crate::known::Known;
 use crate::oracle::{Cause, Change, Place};
 
 /// The name in run texts and links.
-pub const NAME: &str = "hints";
+pub(crate) const NAME: &str = "hints";
 
 /// The check.
 #[derive(Clone, Debug, Default)]
-pub struct Hints {
+pub(crate) struct Hints {
     /// The primaries that got a hint in place of its owner, when its keeper decided to delete it.
     rerouted: Map<(Key, Place), Vec<NodeId>>,
     flushed: flushed::Flushed,

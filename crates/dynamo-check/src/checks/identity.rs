@@ -6,9 +6,10 @@
 //! A plain vector clock or a timestamp is the one that the reference model gives the put
 //! (`model/schemes.rs`).
 
+use dynamo_core::clock::{Actor, Dot};
 use dynamo_core::collections::{Map, Set};
-use dynamo_core::{Actor, Boot, ClientId, Dot, Key, NodeId, Operation, Outcome, RequestId};
-use dynamo_sim::disk::DiskFault;
+use dynamo_core::{Boot, ClientId, Key, NodeId, Operation, Outcome, RequestId};
+use dynamo_sim::trace::DiskFault;
 use dynamo_sim::{Finding, TraceEvent};
 
 use crate::by_request::by_age;
@@ -16,14 +17,14 @@ use crate::causes::Evidence;
 use crate::check::property::{Property, Step};
 
 /// The name in run texts and links.
-pub const NAME: &str = "identity";
+pub(crate) const NAME: &str = "identity";
 
 const DEVIATION: &str =
     "its vector clock or timestamp is not the one that its coordinator must give it";
 
 /// The check.
 #[derive(Clone, Debug, Default)]
-pub struct Identity {
+pub(crate) struct Identity {
     processes: Map<NodeId, Boot>,
     /// The last counter of every actor on a key.
     counters: Map<(Key, Actor), u64>,

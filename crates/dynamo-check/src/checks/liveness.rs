@@ -15,11 +15,11 @@ use crate::check::property::{Property, Step, Verdict};
 use crate::known::Known;
 
 /// The name in run texts and links.
-pub const NAME: &str = "liveness";
+pub(crate) const NAME: &str = "liveness";
 
 /// The check.
 #[derive(Clone, Debug, Default)]
-pub struct Liveness {
+pub(crate) struct Liveness {
     /// Open operations: when each must end.
     open: Map<RequestId, Time>,
     availability: availability::Availability,

@@ -25,9 +25,10 @@ use std::fmt::Display;
 use std::mem::{Discriminant, discriminant};
 
 use dynamo_core::collections::{Map, Set};
-use dynamo_core::{BadChange, Change, Fact, Membership, NodeId, Stage, Stamp};
-use dynamo_sim::trace::Refused;
-use dynamo_sim::{Command, EventId, Finding, Status, Time, TraceEvent, Wait};
+use dynamo_core::membership::{Membership, Stage, Stamp};
+use dynamo_core::{BadChange, Change, Fact, NodeId};
+use dynamo_sim::trace::{EventId, Refused, Wait};
+use dynamo_sim::{Command, Finding, Status, Time, TraceEvent};
 
 use crate::causes::Evidence;
 use crate::check::property::{Property, Step, Verdict};
@@ -35,11 +36,11 @@ use crate::detail::Detail;
 use crate::known::Known;
 
 /// The name in run texts and links.
-pub const NAME: &str = "membership";
+pub(crate) const NAME: &str = "membership";
 
 /// The check.
 #[derive(Clone, Debug, Default)]
-pub struct MembershipCheck {
+pub(crate) struct MembershipCheck {
     /// The last order of every change, and the node that got it.
     orders: Map<Change, (EventId, Option<NodeId>)>,
     /// Accepted changes, and their stamps once a node has stored them.

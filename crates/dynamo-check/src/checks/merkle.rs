@@ -13,19 +13,21 @@
 //! until the node has noticed it.
 
 use dynamo_core::collections::{Map, Set};
+use dynamo_core::fact::ExchangeEnd;
+use dynamo_core::id::{Subject, Task, TaskKind};
 use dynamo_core::merkle::Tree;
-use dynamo_core::node::sync::{Compare, ExchangeEnd, Found, Hashes, Places, Scope};
-use dynamo_core::{
-    Endpoint, Fact, Hash, Key, Message, NodeId, Operation, Outcome, Partition, Removal, Ring, Slot,
-    Store, Subject, Task, TaskKind,
-};
-use dynamo_sim::disk::DiskFault;
-use dynamo_sim::{EventId, Finding, Setup, TraceEvent};
+use dynamo_core::message::{Compare, Found, Hashes, Places, Scope};
+use dynamo_core::ring::Partition;
+use dynamo_core::storage::Removal;
+use dynamo_core::wire::Hash;
+use dynamo_core::{Endpoint, Fact, Key, Message, NodeId, Operation, Outcome, Ring, Slot, Store};
+use dynamo_sim::trace::{DiskFault, EventId};
+use dynamo_sim::{Finding, Setup, TraceEvent};
 
 use crate::check::property::{Property, Step};
 
 /// The name in run texts and links.
-pub const NAME: &str = "merkle";
+pub(crate) const NAME: &str = "merkle";
 
 /// What a node holds in one range: for every key the hash of its content.
 type Contents = Map<Key, Hash>;
@@ -35,7 +37,7 @@ type Change = (NodeId, Key, Option<Hash>);
 
 /// The check.
 #[derive(Clone, Debug)]
-pub struct Merkle {
+pub(crate) struct Merkle {
     ring: Ring,
     scope: Scope,
     /// Completed by a disk, but its node has not heard of it.
@@ -65,7 +67,7 @@ struct Exchange {
 
 impl Merkle {
     /// The check for runs with this setup.
-    pub fn new(setup: &Setup) -> Self {
+    pub(crate) fn new(setup: &Setup) -> Self {
         let ring = setup.ring();
         let replicas = setup.quorum.n();
         let scope = Scope { epoch: ring.epoch(), ring: ring.fingerprint(), replicas };

@@ -4,21 +4,22 @@
 //! key a dot, with no counter beyond its last. So there are no more siblings than writes. A plain
 //! clock has no more pairs than `clock-pairs` allows (4.4). Judged at every change of a disk.
 
+use dynamo_core::clock::{Actor, Dot, VectorClock};
 use dynamo_core::collections::Map;
 use dynamo_core::versions::Mark;
-use dynamo_core::{Actor, Dot, Key, Operation, Outcome, VectorClock, Versions};
-use dynamo_sim::disk::DiskFault;
+use dynamo_core::{Key, Operation, Outcome, Versions};
+use dynamo_sim::trace::DiskFault;
 use dynamo_sim::{Finding, Setup, TraceEvent};
 
 use crate::causes::Evidence;
 use crate::check::property::{Property, Step};
 
 /// The name in run texts and links.
-pub const NAME: &str = "metadata";
+pub(crate) const NAME: &str = "metadata";
 
 /// The check.
 #[derive(Clone, Debug)]
-pub struct Metadata {
+pub(crate) struct Metadata {
     most_pairs: usize,
     /// For every key the last counter of every actor.
     counters: Map<Key, VectorClock>,
@@ -26,7 +27,7 @@ pub struct Metadata {
 
 impl Metadata {
     /// The check for runs with this setup.
-    pub fn new(setup: &Setup) -> Self {
+    pub(crate) fn new(setup: &Setup) -> Self {
         let most_pairs = setup.config.clock_pairs.into();
         Metadata { most_pairs, counters: Map::new() }
     }

@@ -21,9 +21,10 @@
 //! was silent for too long counts as down though the phi detector has not given it up yet.
 
 use dynamo_core::collections::Set;
-use dynamo_core::{NodeId, Replica, RequestId, Store};
-use dynamo_sim::trace::{Ended, Started};
-use dynamo_sim::{EventId, Finding, Time, TraceEvent, english};
+use dynamo_core::ring::Replica;
+use dynamo_core::{NodeId, RequestId, Store};
+use dynamo_sim::trace::{Ended, EventId, Started};
+use dynamo_sim::{Finding, Time, TraceEvent, english};
 
 use crate::causes::{Evidence, gap};
 use crate::check::Named;
@@ -41,11 +42,11 @@ pub(crate) const REMOVAL: Detail = Detail::fixed(
 pub(crate) const MUST_OVERLAP: &str = "although their quorums must overlap";
 
 /// The name in run texts and links.
-pub const NAME: &str = "overlap";
+pub(crate) const NAME: &str = "overlap";
 
 /// The check.
 #[derive(Clone, Debug, Default)]
-pub struct Overlap {
+pub(crate) struct Overlap {
     /// The number of stale reads without a guarantee, and the first.
     skipped: Option<(u32, Note)>,
     has_breach: bool,

@@ -4,8 +4,9 @@
 //! that key; one dot names one put; and one process gives a put one dot, however often its client
 //! sends it. A second process does so only for a cause in `causes/trails.rs`. Judged at every change of a disk and every answer.
 
+use dynamo_core::clock::Dot;
 use dynamo_core::collections::Map;
-use dynamo_core::{Boot, ClientId, Dot, Key, Outcome, RequestId, Shared, Sibling};
+use dynamo_core::{Boot, ClientId, Key, Outcome, RequestId, Shared, Sibling};
 use dynamo_sim::trace::{Access, Ended};
 use dynamo_sim::{Finding, TraceEvent};
 
@@ -15,14 +16,14 @@ use crate::check::property::{Property, Step};
 use crate::oracle::Oracle;
 
 /// The name in run texts and links.
-pub const NAME: &str = "provenance";
+pub(crate) const NAME: &str = "provenance";
 
 const NEEDLESS_REPEAT: &str =
     "it was coordinated twice, although no retry, duplicate, timeout or failure explains that";
 
 /// The check.
 #[derive(Clone, Debug, Default)]
-pub struct Provenance {
+pub(crate) struct Provenance {
     puts: Map<Key, Shared<Map<Dot, RequestId>>>,
     /// The dot that each process gave a put.
     dots: Map<((u32, ClientId), Boot), Dot>,

@@ -14,8 +14,7 @@
 mod slots;
 
 use dynamo_core::collections::Set;
-use dynamo_core::node::get::GetOutcome;
-use dynamo_core::node::put::PutOutcome;
+use dynamo_core::message::{GetOutcome, PutOutcome};
 use dynamo_core::{Endpoint, Fact, Message, NodeId, Operation, RequestId, Shared, Strictness};
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{Finding, TraceEvent};
@@ -29,11 +28,11 @@ use crate::model::{Reply, noted};
 const ALTERED: &str = "a replica responded with other versions than its disk had, hints included";
 
 /// The name in run texts and links.
-pub const NAME: &str = "quorum";
+pub(crate) const NAME: &str = "quorum";
 
 /// The check.
 #[derive(Clone, Debug, Default)]
-pub struct Quorum {
+pub(crate) struct Quorum {
     /// The nodes whose replicas count for a request, by the membership of its coordinator.
     owners: ByRequest<Shared<Set<NodeId>>>,
 }

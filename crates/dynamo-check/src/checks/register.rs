@@ -18,15 +18,15 @@ mod reads;
 
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::{Key, RequestId};
-use dynamo_sim::trace::{Access, Ended, Started};
-use dynamo_sim::{EventId, Finding, TraceEvent};
+use dynamo_sim::trace::{Access, Ended, EventId, Started};
+use dynamo_sim::{Finding, TraceEvent};
 
 use crate::causes::Evidence;
 use crate::check::property::{Property, Step};
 use crate::check::{Named, names};
 
 /// The name in run texts and links.
-pub const NAME: &str = "register";
+pub(crate) const NAME: &str = "register";
 
 /// The operations of one value.
 #[derive(Clone, Copy, Debug, Default)]
@@ -47,7 +47,7 @@ type Spans = Map<Option<RequestId>, Span>;
 
 /// The check.
 #[derive(Clone, Debug, Default)]
-pub struct Register {
+pub(crate) struct Register {
     keys: Map<Key, Spans>,
     /// Keys that have answered with siblings or were counted already.
     left_out: Set<Key>,

@@ -13,9 +13,8 @@
 mod manual;
 mod omissions;
 
-use dynamo_core::{
-    Endpoint, Message, NodeId, Operation, RequestId, Slot, Store, Subject, Versions,
-};
+use dynamo_core::id::Subject;
+use dynamo_core::{Endpoint, Message, NodeId, Operation, RequestId, Slot, Store, Versions};
 use dynamo_sim::{Finding, Status, Time, TraceEvent};
 
 use crate::check::property::{Property, Step, Verdict};
@@ -23,7 +22,7 @@ use crate::known::Known;
 use crate::model::Reply;
 
 /// The name in run texts and links.
-pub const NAME: &str = "repair";
+pub(crate) const NAME: &str = "repair";
 
 /// A get and its coordinator.
 type Reading = (RequestId, Endpoint);
@@ -33,7 +32,7 @@ const WRONG_STORE: &str =
 
 /// The check.
 #[derive(Clone, Debug, Default)]
-pub struct Repair {
+pub(crate) struct Repair {
     manual: manual::ManualRepairs,
     omissions: omissions::Omissions,
 }

@@ -17,21 +17,20 @@ mod collection;
 
 use dynamo_core::collections::Set;
 use dynamo_core::{RequestId, Sibling};
-use dynamo_sim::trace::Ended;
-use dynamo_sim::{EventId, TraceEvent};
+use dynamo_sim::TraceEvent;
+use dynamo_sim::trace::{Ended, EventId};
 
-use crate::causes::Evidence;
-use crate::causes::is_fenced;
+use crate::causes::{Evidence, is_fenced};
 use crate::check::property::{Property, Step};
 use crate::clients::Rule;
 use crate::oracle::Change;
 
 /// The name in run texts and links.
-pub const NAME: &str = "resurrection";
+pub(crate) const NAME: &str = "resurrection";
 
 /// The check.
 #[derive(Clone, Debug, Default)]
-pub struct Resurrection {
+pub(crate) struct Resurrection {
     /// Puts that `count_undeleted` has counted.
     undeleted: Set<RequestId>,
     collection: collection::Collection,

@@ -15,11 +15,11 @@ use crate::check::property::{Property, Step, Verdict};
 use crate::known::Known;
 
 /// The name in run texts and links.
-pub const NAME: &str = "ring";
+pub(crate) const NAME: &str = "ring";
 
 /// The check.
 #[derive(Clone, Debug)]
-pub struct RingCheck {
+pub(crate) struct RingCheck {
     n: u8,
     /// The epoch of the newest ring that was judged.
     judged: u32,
@@ -27,7 +27,7 @@ pub struct RingCheck {
 
 impl RingCheck {
     /// The check for runs with this setup.
-    pub fn new(setup: &Setup) -> Self {
+    pub(crate) fn new(setup: &Setup) -> Self {
         RingCheck { n: setup.quorum.n(), judged: 0 }
     }
 }

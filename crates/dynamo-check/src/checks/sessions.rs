@@ -18,11 +18,11 @@ use crate::known::Known;
 use crate::oracle::{Witnessed, writers};
 
 /// The name in run texts and links.
-pub const NAME: &str = "sessions";
+pub(crate) const NAME: &str = "sessions";
 
 /// The check.
 #[derive(Clone, Debug, Default)]
-pub struct Sessions {
+pub(crate) struct Sessions {
     /// Each client's own puts that succeeded.
     written: Witnessed,
     read: Witnessed,

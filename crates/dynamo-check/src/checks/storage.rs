@@ -8,20 +8,20 @@
 //! A node that nothing disturbs flushes its write buffer within twice `flush-every`.
 
 use dynamo_core::collections::{Map, Set};
-use dynamo_core::{
-    EngineKind, Hash, Key, NodeId, Operation, Outcome, Removal, Slot, Store, Versions,
-};
-use dynamo_sim::disk::DiskFault;
+use dynamo_core::storage::{EngineKind, Removal};
+use dynamo_core::wire::Hash;
+use dynamo_core::{Key, NodeId, Operation, Outcome, Slot, Store, Versions};
+use dynamo_sim::trace::DiskFault;
 use dynamo_sim::{Command, Finding, Time, TraceEvent};
 
 use crate::check::property::{Property, Step};
 
 /// The name in run texts and links.
-pub const NAME: &str = "storage";
+pub(crate) const NAME: &str = "storage";
 
 /// The check.
 #[derive(Clone, Debug, Default)]
-pub struct Storage {
+pub(crate) struct Storage {
     disks: Map<NodeId, Expected>,
     /// Since when each write buffer waits for a flush.
     buffered: Map<NodeId, Time>,

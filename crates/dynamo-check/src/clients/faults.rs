@@ -1,13 +1,14 @@
 //! What the script has done to the cluster so far.
 
 use dynamo_core::collections::{Map, Set};
-use dynamo_core::{Change, Duration, EngineKind, NodeId, Strictness, Versioning};
+use dynamo_core::storage::EngineKind;
+use dynamo_core::{Change, Duration, NodeId, Strictness, Versioning};
 use dynamo_sim::links::Links;
 use dynamo_sim::machine::{MachineFault, MachineState};
 use dynamo_sim::script::{ContextChoice, Rate};
-use dynamo_sim::settings::Settings;
-use dynamo_sim::trace::{Access, Started};
-use dynamo_sim::{Command, Record, Setup, Time, TraceEvent};
+use dynamo_sim::trace::{Access, Record, Started};
+use dynamo_sim::view::Settings;
+use dynamo_sim::{Command, Setup, Time, TraceEvent};
 
 use crate::conditions::is_wrong_on_purpose;
 use crate::quiescence::{handoff_bound, membership_bound};

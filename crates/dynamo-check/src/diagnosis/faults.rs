@@ -3,7 +3,8 @@
 use dynamo_core::Fact;
 use dynamo_sim::explain::{Role, Step};
 use dynamo_sim::script::Setting;
-use dynamo_sim::{Command, EventId, Moment, TraceEvent, reach};
+use dynamo_sim::trace::EventId;
+use dynamo_sim::{Command, Moment, TraceEvent, reach};
 
 use super::{Diagnosis, Inquiry, Symptom};
 use crate::causes::{Causes, Source, is_fault};

@@ -1,8 +1,9 @@
 //! The root causes of wrong results: missed, lost and resurrected writes.
 
-use dynamo_core::{Fact, Key, NodeId, Operation, Outcome, Replica, RequestId, Store, Versioning};
-use dynamo_sim::trace::{Access, Ended};
-use dynamo_sim::{EventId, Moment, TraceEvent};
+use dynamo_core::ring::Replica;
+use dynamo_core::{Fact, Key, NodeId, Operation, Outcome, RequestId, Store, Versioning};
+use dynamo_sim::trace::{Access, Ended, EventId};
+use dynamo_sim::{Moment, TraceEvent};
 
 use super::grounds::stores;
 use super::{Ground, Inquiry};

@@ -1,9 +1,10 @@
 //! The reasons for a wrong result, as values. Each comes from the [`Evidence`] that the checks accept
 //! for it, or from a record of the trace.
 
-use dynamo_core::{Change, Duration, NodeId, Outcome, Replica, RequestId, Strictness};
-use dynamo_sim::trace::DiskFault;
-use dynamo_sim::{Command, EventId, Record, TraceEvent};
+use dynamo_core::ring::Replica;
+use dynamo_core::{Change, Duration, NodeId, Outcome, RequestId, Strictness};
+use dynamo_sim::trace::{DiskFault, EventId, Record};
+use dynamo_sim::{Command, TraceEvent};
 
 use super::Inquiry;
 use crate::causes::{Evidence, Gap, Reason, Revival, Source};

@@ -1,9 +1,10 @@
 //! The root causes of each kind of result.
 
-use dynamo_core::{Key, NodeId, RequestId, Sibling, Store, Subject, Versioning};
+use dynamo_core::id::Subject;
+use dynamo_core::{Key, NodeId, RequestId, Sibling, Store, Versioning};
 use dynamo_sim::account::Claim;
-use dynamo_sim::trace::{Ended, timeouts};
-use dynamo_sim::{EventId, Time, TraceEvent};
+use dynamo_sim::trace::{Ended, EventId, timeouts};
+use dynamo_sim::{Time, TraceEvent};
 
 use super::{Inquiry, Symptom};
 use crate::audit::{Discard, Unseen};

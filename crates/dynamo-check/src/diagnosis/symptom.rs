@@ -2,9 +2,11 @@
 
 use std::mem::discriminant;
 
-use dynamo_core::{Duration, Key, MessageName, NodeId, RequestId, Store, Subject};
-use dynamo_sim::trace::Ended;
-use dynamo_sim::{EventId, Record, TraceEvent};
+use dynamo_core::id::Subject;
+use dynamo_core::message::MessageName;
+use dynamo_core::{Duration, Key, NodeId, RequestId, Store};
+use dynamo_sim::TraceEvent;
+use dynamo_sim::trace::{Ended, EventId, Record};
 
 use crate::audit::{Anomaly, Audit, Flag};
 use crate::causes::{Evidence, Observer, PATIENCE};

@@ -3,10 +3,11 @@
 use std::collections::BTreeMap;
 
 use dynamo_core::collections::Map;
-use dynamo_core::{
-    Message, MessageName, NodeId, Operation, Outcome, RequestId, Shared, Subject, Timer, Versions,
-};
-use dynamo_sim::{EventId, Record, Time, TraceEvent};
+use dynamo_core::id::Subject;
+use dynamo_core::message::MessageName;
+use dynamo_core::{Message, NodeId, Operation, Outcome, RequestId, Shared, Timer, Versions};
+use dynamo_sim::trace::{EventId, Record};
+use dynamo_sim::{Time, TraceEvent};
 
 #[derive(Clone, Debug)]
 pub(crate) struct Flight {

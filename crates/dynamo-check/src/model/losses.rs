@@ -3,8 +3,7 @@
 
 use dynamo_core::collections::Map;
 use dynamo_core::{Key, NodeId, RequestId, Shared, Store};
-use dynamo_sim::EventId;
-use dynamo_sim::disk::DiskFault;
+use dynamo_sim::trace::{DiskFault, EventId};
 
 use super::Transitions;
 use crate::oracle::{Cause, Change, Oracle, Place};

@@ -1,13 +1,16 @@
 //! For each request, which replicas its coordinators asked and heard.
 
-use dynamo_core::MessageKind::{BufferedAck, Get, GetAgain, Put, PutAgain, Read, WriteAck};
 use dynamo_core::collections::Set;
-use dynamo_core::{
-    Endpoint, Fact, Message, NodeId, Replica, RequestId, Role, Shared, Store, Strictness, Subject,
-    Timer, Versions, Zone,
+use dynamo_core::id::Subject;
+use dynamo_core::message::MessageKind::{
+    BufferedAck, Get, GetAgain, Put, PutAgain, Read, WriteAck,
 };
-use dynamo_sim::trace::Ended;
-use dynamo_sim::{EventId, Record, Time, TraceEvent};
+use dynamo_core::ring::{Replica, Role};
+use dynamo_core::{
+    Endpoint, Fact, Message, NodeId, RequestId, Shared, Store, Strictness, Timer, Versions, Zone,
+};
+use dynamo_sim::trace::{Ended, EventId, Record};
+use dynamo_sim::{Time, TraceEvent};
 
 use super::{Flight, Io, Reply, Transitions};
 use crate::by_request::ByRequest;

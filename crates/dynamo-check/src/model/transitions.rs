@@ -1,8 +1,9 @@
 //! Removals and changes of N. They weaken R + W > N only for puts that began before they ended.
 
 use dynamo_core::collections::{Map, Set};
-use dynamo_core::{Change, History, Key, Membership, NodeId, Ring, Shared, Stage, Stamp, Zone};
-use dynamo_sim::EventId;
+use dynamo_core::membership::{Membership, Stage, Stamp};
+use dynamo_core::{Change, History, Key, NodeId, Ring, Shared, Zone};
+use dynamo_sim::trace::EventId;
 
 use crate::memberships::Memberships;
 

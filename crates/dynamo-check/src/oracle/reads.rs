@@ -9,7 +9,6 @@ use super::Oracle;
 use super::puts::set_of;
 
 /// An acknowledged write.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug)]
 pub struct Ack {
     /// The put or delete.
@@ -20,7 +19,6 @@ pub struct Ack {
 }
 
 /// A read that has just succeeded.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug)]
 pub struct Read<'a> {
     oracle: &'a Oracle,
@@ -66,7 +64,6 @@ pub(crate) fn writers(siblings: &[Sibling]) -> Set<RequestId> {
 
 impl Oracle {
     /// The read that the last event completed with these versions.
-    #[doc(hidden)]
     pub fn read<'a>(&'a self, returned: &'a [Sibling]) -> Option<Read<'a>> {
         let (request, acks) = self.ended_read?;
         let key = self.key_of_get(request)?;
@@ -79,8 +76,7 @@ impl Oracle {
     }
 
     /// Whether a read returned neither this write, nor a descendant, nor a write that began later.
-    #[doc(hidden)]
-    pub fn misses(&self, returned: &[Sibling], write: RequestId) -> bool {
+    pub(crate) fn misses(&self, returned: &[Sibling], write: RequestId) -> bool {
         let puts = &self.puts;
         // Once a tombstone has been garbage-collected, "not found" is the current state.
         let is_deleted = puts.is_erased(write) && returned.iter().all(|it| it.value.is_none());
@@ -102,8 +98,12 @@ impl Oracle {
     /// Whether a returned value is *resurrected*: this delete covered it and was acknowledged
     /// before the read began. If the read only missed a delete that some disk still has, it is
     /// stale instead, because repair will remove the value.
-    #[doc(hidden)]
-    pub fn resurrects(&self, returned: &[Sibling], value: RequestId, delete: RequestId) -> bool {
+    pub(crate) fn resurrects(
+        &self,
+        returned: &[Sibling],
+        value: RequestId,
+        delete: RequestId,
+    ) -> bool {
         let puts = &self.puts;
         let is_live =
             || puts.key_of(delete).is_some_and(|it| puts.is_covered(delete, &self.live(it)));

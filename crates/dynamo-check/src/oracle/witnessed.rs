@@ -16,14 +16,14 @@ pub(crate) struct Witnessed {
 }
 
 impl Witnessed {
-    pub fn begin(&mut self, get: RequestId, scope: &Scope) {
+    pub(crate) fn begin(&mut self, get: RequestId, scope: &Scope) {
         if let Some(before) = self.puts.get(scope) {
             self.open.insert(get, before.clone());
         }
     }
 
     /// Ends a request. If it has found versions, returns the puts that they do not cover, oldest first.
-    pub fn end(
+    pub(crate) fn end(
         &mut self,
         request: RequestId,
         key: &Key,
@@ -34,7 +34,7 @@ impl Witnessed {
         both.map(|(before, found)| puts.uncovered(&before, found, key)).unwrap_or_default()
     }
 
-    pub fn add(&mut self, scope: &Scope, put: RequestId, puts: &Puts) {
+    pub(crate) fn add(&mut self, scope: &Scope, put: RequestId, puts: &Puts) {
         puts.add_to(Shared::make_mut(self.puts.entry(scope.clone()).or_default()), put);
     }
 }

@@ -1,8 +1,8 @@
 //! The settings that may prevent a result. One is recommended only if replays with it confirm that.
 
 use dynamo_core::{RequestId, Strictness, Versioning};
-use dynamo_sim::disk::DiskFault;
 use dynamo_sim::script::{OperationKind, setting_name};
+use dynamo_sim::trace::DiskFault;
 use dynamo_sim::{Command, Finding, Script, Setup};
 
 use crate::causes::{Evidence, Gap, Known, Reason, Revival, Source};

@@ -6,8 +6,8 @@ use std::hash::{DefaultHasher, Hasher};
 use std::io::BufReader;
 use std::path::{Path, PathBuf};
 
-use dynamo_lab::CellResult;
 use dynamo_lab::experiment::{labelled, name};
+use dynamo_lab::result::CellResult;
 
 use super::outputs::Outputs;
 use super::row::{Row, Skipped, read_rows};

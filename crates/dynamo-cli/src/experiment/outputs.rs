@@ -3,7 +3,8 @@
 use std::path::Path;
 
 use dynamo_lab::experiment::labelled;
-use dynamo_lab::{CellResult, result};
+use dynamo_lab::result;
+use dynamo_lab::result::CellResult;
 use dynamo_sim::script::{OperationKind, Setting};
 use dynamo_sim::{Command, Script};
 

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::io::{BufRead, Read};
 
-use dynamo_lab::CellResult;
+use dynamo_lab::result::CellResult;
 use serde::{Deserialize, Serialize};
 
 use super::shards::Sharding;

@@ -3,13 +3,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use dynamo_core::{
-    Endpoint, Fact, Key, NodeId, Operation, Outcome, RequestId, Store, Subject, TaskKind, Versions,
-};
+use dynamo_core::id::{Subject, TaskKind};
+use dynamo_core::{Endpoint, Fact, Key, NodeId, Operation, Outcome, RequestId, Store, Versions};
 use dynamo_scene::steps::noted;
 use dynamo_scene::steps::writes::{Fate, Write};
-use dynamo_sim::trace::Ended;
-use dynamo_sim::{EventId, Moment, Record, Trace, TraceEvent};
+use dynamo_sim::trace::{Ended, EventId, Record, Trace};
+use dynamo_sim::{Moment, TraceEvent};
 
 /// What one endpoint has done for a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

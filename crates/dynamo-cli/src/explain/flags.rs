@@ -6,8 +6,8 @@ use dynamo_check::audit::{Anomaly, Audit};
 use dynamo_check::{Known, diagnosis};
 use dynamo_core::{Key, RequestId};
 use dynamo_scene::steps::naming::{Naming, Style};
-use dynamo_sim::trace::Access;
-use dynamo_sim::{EventId, Run, View};
+use dynamo_sim::trace::{Access, EventId};
+use dynamo_sim::{Run, View};
 
 use super::story::Row;
 

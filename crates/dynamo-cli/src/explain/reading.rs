@@ -6,7 +6,8 @@ use dynamo_core::{Change, Duration, Fact, Outcome, RequestId};
 use dynamo_scene::steps::{Kind, Step, Steps};
 use dynamo_scene::words::Names;
 use dynamo_sim::trace::loads::Loads;
-use dynamo_sim::{Command, EventId, Moment, Record, Run, Trace, TraceEvent};
+use dynamo_sim::trace::{EventId, Record, Trace};
+use dynamo_sim::{Command, Moment, Run, TraceEvent};
 
 use super::effects::{Action, Effect, Effects};
 

@@ -13,8 +13,8 @@ use dynamo_scene::steps::writes::Fate;
 use dynamo_scene::steps::{Kind, Step, Subject, noted, sentence};
 use dynamo_scene::words::{Names, refused};
 use dynamo_sim::trace::loads::has_workload;
-use dynamo_sim::trace::{Access, Ended};
-use dynamo_sim::{EventId, Moment, Run, TraceEvent, View};
+use dynamo_sim::trace::{Access, Ended, EventId};
+use dynamo_sim::{Moment, Run, TraceEvent, View};
 
 use super::effects::{Action, Effect};
 use super::ends::{self, Changes};

@@ -4,7 +4,8 @@
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
-use dynamo_core::{Endpoint, Fact, Outcome, Subject, TaskKind};
+use dynamo_core::id::{Subject, TaskKind};
+use dynamo_core::{Endpoint, Fact, Outcome};
 use dynamo_scene::steps::noted;
 use dynamo_scene::words::Names;
 use dynamo_sim::trace::loads::has_workload;

@@ -6,8 +6,9 @@ use alloc::{format, vec};
 use core::cell::{Cell, RefCell};
 
 use super::*;
+use crate::clock::CausalContext;
 use crate::wire::{self, Hash};
-use crate::{CausalContext, Change, ClientId, Key, RequestId, Slot, Store, Value, Versions};
+use crate::{Change, ClientId, Key, RequestId, Slot, Store, Value, Versions};
 
 const NOW: LocalTime = LocalTime(0);
 const CART: &[u8] = b"\x03cart";

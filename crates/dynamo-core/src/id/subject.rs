@@ -104,7 +104,7 @@ pub enum Subject {
 
 impl Subject {
     /// Whether this is a background task.
-    pub fn is_task(&self) -> bool {
+    pub(crate) fn is_task(&self) -> bool {
         matches!(self, Subject::Task(_))
     }
 

@@ -43,7 +43,7 @@ struct Part {
 
 /// The speed of disk operations for clients, and the slices that are left for background work.
 #[derive(Clone, Debug)]
-pub struct Admission {
+pub(crate) struct Admission {
     parts: [Part; PARTS],
     /// The number of the newest part, since the clock began.
     newest: u64,

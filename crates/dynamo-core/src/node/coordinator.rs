@@ -10,7 +10,7 @@ use crate::message::Refusal;
 use crate::quorum::{Demand, Standing, Strictness, Tally};
 use crate::ring::{PreferenceList, Replica, Role};
 
-pub use self::rounds::Rounds;
+pub(crate) use self::rounds::Rounds;
 
 /// The effect of an answer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -84,7 +84,7 @@ impl Round {
     }
 
     /// What the request needs.
-    pub fn demand(&self) -> Demand {
+    pub(crate) fn demand(&self) -> Demand {
         self.tally.demand()
     }
 
@@ -169,7 +169,7 @@ impl Round {
     }
 
     /// Whether this node has answered.
-    pub fn has_answered(&self, node: NodeId) -> bool {
+    pub(crate) fn has_answered(&self, node: NodeId) -> bool {
         self.who_said(Said::Answer).any(|replica| replica.node == node)
     }
 
@@ -179,12 +179,12 @@ impl Round {
     }
 
     /// The replicas that do not own the key.
-    pub fn declined(&self) -> impl Iterator<Item = Replica> {
+    pub(crate) fn declined(&self) -> impl Iterator<Item = Replica> {
         self.who_said(Said::NotMine)
     }
 
     /// Notes that a node does not own the key. Returns its role if it had not answered before.
-    pub fn decline(&mut self, node: NodeId) -> Option<Replica> {
+    pub(crate) fn decline(&mut self, node: NodeId) -> Option<Replica> {
         let asked = self.asked.iter_mut().find(|it| it.replica.node == node)?;
         let is_new = asked.said == Said::Nothing;
         if is_new {
@@ -232,7 +232,7 @@ impl Round {
     }
 
     /// The number of places that have nothing.
-    pub fn empty_places(&self) -> u8 {
+    pub(crate) fn empty_places(&self) -> u8 {
         self.tally.empty()
     }
 

@@ -23,7 +23,7 @@ use crate::wire;
 
 /// The nodes that seem down to one node.
 #[derive(Clone, Debug)]
-pub struct FailureDetector {
+pub(crate) struct FailureDetector {
     of: NodeId,
     detector: Detector,
     /// The number of inputs so far.
@@ -35,12 +35,12 @@ pub struct FailureDetector {
 
 impl FailureDetector {
     /// The detector of a new process, to which all nodes seem up.
-    pub fn new(of: NodeId, detector: Detector) -> Self {
+    pub(crate) fn new(of: NodeId, detector: Detector) -> Self {
         FailureDetector { of, detector, inputs: 0, suspects: Set::new(), probes: Map::new() }
     }
 
     /// Whether this node seems down.
-    pub fn seems_down(&self, node: NodeId) -> bool {
+    pub(crate) fn seems_down(&self, node: NodeId) -> bool {
         match self.detector {
             Detector::Timeouts | Detector::Phi => self.is_suspect(node),
             _ if node == self.of => false,

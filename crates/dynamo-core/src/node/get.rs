@@ -14,7 +14,7 @@
 
 use alloc::vec::Vec;
 
-pub use crate::message::{Get, GetOutcome, GetReply, Read, ReadReply};
+use crate::message::{Get, GetOutcome, GetReply, Read, ReadReply};
 
 use crate::collections::Map;
 use crate::effect::{Effects, Fact, Timer};
@@ -35,7 +35,7 @@ use crate::wire::ContextToken;
 
 /// A read that this node coordinates.
 #[derive(Clone, Debug)]
-pub struct Reading {
+pub(crate) struct Reading {
     pub(super) round: Round,
     pub(super) key: Key,
     stage: Stage,

@@ -15,7 +15,7 @@
 use alloc::boxed::Box;
 use alloc::vec::Vec;
 
-pub use crate::message::{Digest, News};
+use crate::message::{Digest, News};
 
 use crate::collections::Map;
 use crate::effect::{Effects, Fact, Timer};
@@ -36,7 +36,7 @@ const SPEED_UP: u64 = 10;
 
 /// The state of gossip at a node.
 #[derive(Clone, Debug, Default)]
-pub struct Gossip {
+pub(crate) struct Gossip {
     /// The membership that takes effect as soon as its history is stored.
     next: Option<Membership>,
     is_storing: bool,

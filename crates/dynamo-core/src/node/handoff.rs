@@ -24,7 +24,7 @@ use crate::wire::Hash;
 
 /// The scans for hints, and the hints that are being delivered.
 #[derive(Clone, Debug, Default)]
-pub struct Handoff {
+pub(crate) struct Handoff {
     scans: u32,
     is_scanning: bool,
     /// Whether this scan also reads the node's own replicas, to find misplaced ones.

@@ -16,7 +16,7 @@
 use alloc::boxed::Box;
 use alloc::vec::Vec;
 
-pub use crate::message::RingReply;
+use crate::message::RingReply;
 
 use crate::collections::Map;
 use crate::config::{Config, CoordinatorChoice, Detector};

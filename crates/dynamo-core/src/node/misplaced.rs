@@ -30,7 +30,7 @@ const RETURNS_AT_ONCE: usize = 16;
 
 /// The search for misplaced slots, and the slots that are being returned to their owners.
 #[derive(Clone, Debug, Default)]
-pub struct Misplaced {
+pub(crate) struct Misplaced {
     /// Whether the node may have misplaced replicas.
     is_expected: bool,
     has_found_any: bool,

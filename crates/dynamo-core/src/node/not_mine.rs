@@ -7,7 +7,7 @@
 //! n7 -> n2   read           n2 is a fallback, if the others are fewer than R
 //! ```
 
-pub use crate::message::NotMine;
+use crate::message::NotMine;
 
 use crate::effect::{Effects, Fact};
 use crate::id::{Endpoint, Key, Slot, Subject};

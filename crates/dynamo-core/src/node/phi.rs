@@ -84,7 +84,7 @@ impl Arrivals {
 }
 
 /// Phi after this silence, in thousandths: silence / (mean * ln 10).
-pub fn phi(silence: Duration, mean: Duration) -> u64 {
+fn phi(silence: Duration, mean: Duration) -> u64 {
     // 1000 / ln 10 is 434.294...
     let scaled = u128::from(silence.as_micros()) * 434_294;
     (scaled / (u128::from(mean.as_micros().max(1)) * 1_000)).try_into().unwrap_or(u64::MAX)

@@ -18,7 +18,7 @@
 
 use alloc::vec::Vec;
 
-pub use crate::message::{Hop, Put, PutOutcome, PutReply, Write, WriteAck};
+use crate::message::{Hop, Put, PutOutcome, PutReply, Write, WriteAck};
 
 use crate::clock::CausalContext;
 use crate::effect::{Effects, Fact, Timer};
@@ -38,7 +38,7 @@ use crate::wire::ContextToken;
 
 /// A write that this node coordinates.
 #[derive(Clone, Debug)]
-pub struct Writing {
+pub(crate) struct Writing {
     rounds: Rounds,
     put: Put,
     attempt: Attempt,

@@ -23,7 +23,7 @@
 
 use alloc::vec::Vec;
 
-pub use crate::message::{Reap, ReapVote};
+use crate::message::{Reap, ReapVote};
 
 use crate::collections::{Map, Set};
 use crate::effect::{Effects, Fact, Timer};
@@ -42,7 +42,7 @@ const ROUNDS_BEFORE_FENCE: u8 = 2;
 
 /// The tombstones that this node collects.
 #[derive(Clone, Debug, Default)]
-pub struct Reaping {
+pub(crate) struct Reaping {
     rounds: u32,
     tombstones: Map<Key, Tombstone>,
     /// See [`Node::discover`].

@@ -23,7 +23,7 @@ const OUTCOMES_REMEMBERED: usize = 128;
 
 /// Whether a client or another node has tried a request before.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Attempt {
+pub(crate) enum Attempt {
     /// This is the first attempt.
     First,
     /// There was an earlier attempt, which may have stored the write.
@@ -32,7 +32,7 @@ pub enum Attempt {
 
 impl Attempt {
     /// The message for this attempt.
-    pub fn put(self, put: Put) -> Message {
+    pub(crate) fn put(self, put: Put) -> Message {
         match self {
             Attempt::First => Message::Put(put),
             Attempt::Again => Message::PutAgain(put),

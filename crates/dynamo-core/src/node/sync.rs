@@ -22,10 +22,10 @@ mod trees;
 
 use alloc::vec::Vec;
 
-pub use trees::Trees;
+use trees::Trees;
 
-pub use crate::fact::ExchangeEnd;
-pub use crate::message::{Compare, Found, Hashes, Places, Scope};
+use crate::fact::ExchangeEnd;
+use crate::message::{Compare, Found, Hashes, Places};
 
 use crate::collections::{Map, Set};
 use crate::effect::{Effects, Fact, Timer};
@@ -49,7 +49,7 @@ pub const PEER_TIMEOUT: Duration = Duration::seconds(2);
 
 /// A node's trees and its current exchange.
 #[derive(Clone, Debug, Default)]
-pub struct Sync {
+pub(crate) struct Sync {
     trees: Trees,
     /// The peer of the last exchange.
     last: Option<NodeId>,

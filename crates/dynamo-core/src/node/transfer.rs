@@ -14,7 +14,7 @@
 //! change was announced, and has got every write since (see `membership.rs`). So the old owner may
 //! stop answering when no node reads from it any more.
 
-pub use crate::message::RangeOffer;
+use crate::message::RangeOffer;
 
 use crate::collections::{Map, Set};
 use crate::effect::{Effects, Fact, Timer};
@@ -30,7 +30,7 @@ use crate::wire::Hash;
 
 /// The ranges that a node sends and gets by the membership change under way.
 #[derive(Clone, Debug, Default)]
-pub struct Transfer {
+pub(crate) struct Transfer {
     sending: Option<Sending>,
     /// Numbers offers, keys and passes. It is never reset, so each has its own name.
     count: u32,

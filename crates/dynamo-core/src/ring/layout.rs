@@ -56,13 +56,11 @@ impl Layout {
     }
 
     /// The scale: the given one, or else one that contains all chosen positions.
-    #[doc(hidden)]
     pub fn bounds(&self) -> Scale {
         self.given_bounds().unwrap_or_else(|| Scale::containing(self.numbers()))
     }
 
     /// The scale, unless it follows from the positions.
-    #[doc(hidden)]
     pub fn given_bounds(&self) -> Option<Scale> {
         match self.scale {
             ScaleSetting::Auto => None,
@@ -72,14 +70,12 @@ impl Layout {
     }
 
     /// All chosen positions as they were written: those of tokens, then those of keys.
-    #[doc(hidden)]
     pub fn numbers(&self) -> impl Iterator<Item = i64> {
         let tokens = self.tokens.iter().map(|(_, at)| *at);
         tokens.chain(self.keys.iter().map(|(_, at)| *at))
     }
 
     /// The length of the longest list of token positions; at least 1.
-    #[doc(hidden)]
     pub fn most_tokens(&self) -> u16 {
         let lists = self.tokens.chunk_by(|a, b| a.0 == b.0);
         lists.map(|list| list.len() as u16).max().unwrap_or(1)

@@ -3,7 +3,6 @@
 use super::Position;
 
 /// A ring whose positions are the whole numbers from `first` to `last`, clockwise from the top.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Scale {
     /// The lowest number.

@@ -48,7 +48,7 @@ pub enum Strategy {
 }
 
 /// The most partitions, and the most tokens of all nodes together.
-pub const MAX_RANGES: u32 = 32_768;
+const MAX_RANGES: u32 = 32_768;
 
 /// Why a ring is not possible.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]

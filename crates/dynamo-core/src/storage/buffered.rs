@@ -10,7 +10,7 @@ use crate::versions::Versions;
 
 /// The stored slots, and the buffer with newer ones.
 #[derive(Clone, Debug, Default)]
-pub struct Buffered {
+pub(crate) struct Buffered {
     stored: Memory,
     buffer: Tree,
 }

@@ -43,7 +43,7 @@ pub struct Recovery {
 /// A log, and the place of every slot's newest record in it. A clone shares the bytes until one of
 /// the two changes.
 #[derive(Clone, Debug, Default)]
-pub struct Log {
+pub(crate) struct Log {
     bytes: Bytes,
     index: Tree,
 }

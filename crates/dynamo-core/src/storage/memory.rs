@@ -8,7 +8,7 @@ use crate::versions::Versions;
 
 /// The versions of every slot.
 #[derive(Clone, Debug, Default)]
-pub struct Memory {
+pub(crate) struct Memory {
     slots: Tree,
 }
 

@@ -25,7 +25,7 @@ pub struct Clocks {
 
 /// One version. It never changes.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub struct Version {
+pub(crate) struct Version {
     /// The coordinator and its counter.
     pub(super) dot: Dot,
     pub(super) sibling: Sibling,
@@ -35,20 +35,13 @@ pub struct Version {
 /// A vector clock, and for each of its pairs the time of the node's last update, by the node's own
 /// clock. Only truncation reads the times.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub struct Clock {
+pub(crate) struct Clock {
     pub(super) vector: VectorClock,
     #[serde(deserialize_with = "crate::collections::read_map")]
     stamps: Times,
 }
 
 impl Version {
-    /// The version that this coordinator's last event in the clock wrote.
-    pub(super) fn new(coordinator: Actor, mut vector: VectorClock, sibling: Sibling) -> Self {
-        vector.raise(coordinator, 1);
-        let dot = Dot { actor: coordinator, counter: vector.counter(&coordinator) };
-        Version { dot, sibling, clock: Clock { vector, stamps: Times::new() } }
-    }
-
     /// Whether its clock covers its own dot.
     pub(super) fn is_in_its_clock(&self) -> bool {
         self.clock.vector.counter(&self.dot.actor) >= self.dot.counter

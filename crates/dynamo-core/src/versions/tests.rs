@@ -4,9 +4,8 @@ use super::*;
 use crate::clock::tests::dot;
 use crate::id::ClientId;
 use alloc::collections::BTreeSet;
-use alloc::format;
-use alloc::vec;
 use alloc::vec::Vec;
+use alloc::{format, vec};
 use proptest::prelude::*;
 
 pub(crate) fn sibling(operation: u32) -> Sibling {
@@ -57,23 +56,12 @@ fn p41_equal_bytes_under_different_dots_stay_two_values() {
 
 #[test]
 fn a_set_from_parts_is_the_set_that_writes_make() {
-    let (one, other) = (dot(1, 1).actor, dot(2, 1).actor);
+    let one = dot(1, 1).actor;
     let mut written = Versions::default();
     let base = written.write(&CausalContext::new(), one, sibling(1));
     let last = written.write(&CausalContext::from_iter([base]), one, sibling(2));
     let seen = CausalContext::from_iter([base]);
     assert_eq!(Versions::from_dots(seen, [(last, sibling(2))]), written);
-
-    let clock = |pairs: &[(Actor, u64)]| pairs.iter().copied().collect::<VectorClock>();
-    let versions = Versions::from_clocks([
-        (one, clock(&[(one, 1)]), sibling(1)),
-        (one, clock(&[(one, 2)]), sibling(2)),
-        (other, clock(&[(one, 1)]), sibling(3)),
-    ]);
-    let live: Vec<u32> = versions.siblings().map(|(_, it)| it.request.operation).collect();
-    assert_eq!(live, [2, 3], "the first is covered, the others do not know each other");
-    assert_eq!(crate::wire::read(&crate::wire::bytes(&versions)), Some(versions));
-    assert!(Versions::from_clocks([]).is_empty());
 }
 
 /// A step of a random history of one key at three replicas.

@@ -14,13 +14,13 @@ pub(super) struct Digest(u64);
 impl Digest {
     /// The hash of nothing.
     #[inline]
-    pub fn new() -> Self {
+    pub(crate) fn new() -> Self {
         Digest(0x243f_6a88_85a3_08d3)
     }
 
     /// The hash of all words so far, in their order.
     #[inline]
-    pub fn finish(self) -> u64 {
+    pub(crate) fn finish(self) -> u64 {
         let mut z = self.0;
         z = (z ^ (z >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
         z = (z ^ (z >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);

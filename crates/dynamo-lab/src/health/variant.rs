@@ -1,6 +1,7 @@
 //! The same traffic and faults with one setting changed.
 
-use dynamo_core::{Quorum, Strictness, Versioning};
+use dynamo_core::quorum::Quorum;
+use dynamo_core::{Strictness, Versioning};
 use dynamo_sim::script::Setting;
 use dynamo_sim::{Command, Script, Setup};
 

@@ -5,8 +5,8 @@ use dynamo_check::memberships::Memberships;
 use dynamo_check::oracle::{Cause, Change, Oracle};
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::{Fact, Key, NodeId, Store};
-use dynamo_sim::disk::DiskFault;
-use dynamo_sim::{EventId, Record, Setup, TraceEvent};
+use dynamo_sim::trace::{DiskFault, EventId, Record};
+use dynamo_sim::{Setup, TraceEvent};
 
 /// Counts the moved keys of one run.
 #[derive(Clone, Debug)]

@@ -3,7 +3,7 @@
 use dynamo_check::oracle::Read;
 use dynamo_core::RequestId;
 use dynamo_core::collections::Set;
-use dynamo_sim::EventId;
+use dynamo_sim::trace::EventId;
 
 /// Counts the resurrected values of one run.
 #[derive(Clone, Debug, Default)]

@@ -1,8 +1,10 @@
 //! Which requests of a run are counted, and for which side of a failure.
 
 use dynamo_core::ClientId;
+use dynamo_sim::trace::EventId;
 use dynamo_sim::view::requests::Completed;
-use dynamo_sim::{EventId, Progress, Script, Time, World};
+use dynamo_sim::world::{Progress, World};
+use dynamo_sim::{Script, Time};
 use serde::{Deserialize, Serialize};
 
 use super::{Measure, Meter, Sample};

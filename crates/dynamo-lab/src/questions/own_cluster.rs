@@ -12,13 +12,11 @@ use crate::tune::quantiles;
 
 impl Question {
     /// Whether it can be asked about any cluster. A published latency model is a cluster itself.
-    #[doc(hidden)]
     pub fn fits_any_cluster(&self) -> bool {
         self.published.iter().all(|it| it.fresh.is_none())
     }
 
     /// Its script and its axes for the cluster that began with `setup`, as it is in `view`.
-    #[doc(hidden)]
     pub fn about_cluster(&self, setup: &Setup, view: &View) -> Result<(Script, Vec<Axis>), String> {
         let mut script = self.run.parse::<Script>().map_err(|error| error.to_string())?;
         let own = std::mem::replace(&mut script.setup, current(setup, view));

@@ -4,7 +4,8 @@
 
 mod failures;
 
-use dynamo_core::{ClientId, Duration, Endpoint, Key, MessageKind, NodeId, RequestId, Value};
+use dynamo_core::message::MessageKind;
+use dynamo_core::{ClientId, Duration, Endpoint, Key, NodeId, RequestId, Value};
 use dynamo_scene::replicas::merged;
 use dynamo_sim::hold::HOLD;
 use dynamo_sim::script::{ContextChoice, Cut, MessageFault, MessageRef, OperationKind};

@@ -3,10 +3,13 @@
 //! Quorum arithmetic alone promises too much. Failures appear only as timeouts, so a put tries nodes
 //! one after another, and can run out of time although enough of them are up.
 
-use dynamo_core::{CoordinatorChoice, Detector, NotFound};
+use dynamo_core::NotFound;
+use dynamo_core::config::{CoordinatorChoice, Detector};
+use dynamo_sim::Setup;
+use dynamo_sim::chance::Seed;
+use dynamo_sim::latency::Latency;
 use dynamo_sim::script::Driven;
 use dynamo_sim::view::Settings;
-use dynamo_sim::{Latency, Seed, Setup};
 
 use crate::quorums::Quorums;
 

@@ -3,10 +3,9 @@
 use dynamo_core::{ClientId, Duration, Key, NodeId, RequestId};
 use dynamo_sim::hold::reference;
 use dynamo_sim::script::{MessageFault, MessageRef, OperationCommand, OperationKind};
-use dynamo_sim::trace::Ended;
-use dynamo_sim::{
-    Command, EventId, Moment, Progress, Record, Recorder, Run, Script, TraceEvent, View, World,
-};
+use dynamo_sim::trace::{Ended, EventId, Record, Recorder};
+use dynamo_sim::world::{Progress, World};
+use dynamo_sim::{Command, Moment, Run, Script, TraceEvent, View};
 
 /// The longest wait for one response or event.
 const PATIENCE: Duration = Duration::seconds(60);
@@ -45,7 +44,7 @@ impl Recorder for Observer {
 
 impl<'a> Rehearsal<'a> {
     /// The run, played to just after this moment.
-    pub fn new(run: &'a Run, start: Moment) -> Self {
+    pub(crate) fn new(run: &'a Run, start: Moment) -> Self {
         let (script, view) = (run.script(), run.cursor().view().clone());
         let mut observer = Observer { view, sent: None, has_refusal: false };
         let mut world = World::new(script, &mut observer);
@@ -56,33 +55,33 @@ impl<'a> Rehearsal<'a> {
         rehearsal
     }
 
-    pub fn view(&self) -> &View {
+    pub(crate) fn view(&self) -> &View {
         &self.observer.view
     }
 
-    pub fn now(&self) -> Moment {
+    pub(crate) fn now(&self) -> Moment {
         self.world.moment()
     }
 
     /// Whether the simulator has refused one of the commands.
-    pub fn has_refusal(&self) -> bool {
+    pub(crate) fn has_refusal(&self) -> bool {
         self.observer.has_refusal
     }
 
     /// Gives a command at the present moment. It applies with the next step.
-    pub fn give(&mut self, command: Command) {
+    pub(crate) fn give(&mut self, command: Command) {
         let line = self.script.lines.len() + self.commands.len();
         self.world.insert_line(line as u32, self.now(), command.clone());
         self.commands.push((self.now(), command));
     }
 
     /// Lets time pass.
-    pub fn wait(&mut self, length: Duration) {
+    pub(crate) fn wait(&mut self, length: Duration) {
         self.world.run_until(self.now().time + length, &mut self.observer);
     }
 
     /// Sends a client's next request to a node.
-    pub fn send(
+    pub(crate) fn send(
         &mut self,
         client: ClientId,
         kind: OperationKind,
@@ -100,7 +99,11 @@ impl<'a> Rehearsal<'a> {
     }
 
     /// Plays until a condition holds. `None` if it does not in time.
-    pub fn until(&mut self, intercept: Intercept, is_met: &dyn Fn(&View) -> bool) -> Option<()> {
+    pub(crate) fn until(
+        &mut self,
+        intercept: Intercept,
+        is_met: &dyn Fn(&View) -> bool,
+    ) -> Option<()> {
         let limit = self.now().time + PATIENCE;
         while !is_met(self.view()) {
             self.observer.sent = None;
@@ -117,7 +120,7 @@ impl<'a> Rehearsal<'a> {
     }
 
     /// Plays until the client has the result of a request.
-    pub fn result(&mut self, request: RequestId, intercept: Intercept) -> Option<Ended> {
+    pub(crate) fn result(&mut self, request: RequestId, intercept: Intercept) -> Option<Ended> {
         let ended = |view: &View| Some(view.requests.get(&request)?.ended.as_ref()?.1.clone());
         self.until(intercept, &|view| ended(view).is_some())?;
         ended(self.view())

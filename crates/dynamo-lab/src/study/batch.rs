@@ -7,7 +7,7 @@
 use std::ops::Range;
 
 use dynamo_core::collections::Map;
-use dynamo_sim::Seed;
+use dynamo_sim::chance::Seed;
 use serde::{Deserialize, Serialize};
 
 use super::{Study, add_sides, blank_sides, scope};

@@ -4,10 +4,11 @@ use std::fmt::Display;
 
 use dynamo_core::collections::Set;
 use dynamo_core::{Duration, Strictness};
-use dynamo_sim::latency::Model;
+use dynamo_sim::chance::Seed;
+use dynamo_sim::latency::{Latency, Model};
 use dynamo_sim::script::{MAX_NODES, Rate, Workload};
 use dynamo_sim::time::duration;
-use dynamo_sim::{Command, Latency, Script, Seed, View};
+use dynamo_sim::{Command, Script, View};
 
 use super::{Configuration, Requirement, Requirements, parse};
 use crate::csv::decimal;

@@ -3,12 +3,13 @@
 
 use dynamo_check::audit::{Anomaly, Audit};
 use dynamo_core::{Key, Strictness};
+use dynamo_lab::measure::Measure;
+use dynamo_lab::result::CellResult;
 use dynamo_lab::tune::{
     Advice, Configuration, Depth, Input, Inputs, Requirement, Role, Tone, Tuning, Verdict,
 };
-use dynamo_lab::{CellResult, Measure};
-use dynamo_sim::trace::Ended;
-use dynamo_sim::{EventId, Run, Script, TraceEvent};
+use dynamo_sim::trace::{Ended, EventId};
+use dynamo_sim::{Run, Script, TraceEvent};
 
 use super::tune::{inputs, tuned, tuned_from};
 

@@ -1,6 +1,6 @@
 //! The advice for several data centres, for Riak and Cassandra, and for measured latencies.
 
-use dynamo_check::Summary;
+use dynamo_check::summary::Summary;
 use dynamo_lab::tune::{Advice, Depth, Requirement, Role, Tuning};
 use dynamo_sim::Run;
 

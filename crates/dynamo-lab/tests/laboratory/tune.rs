@@ -2,7 +2,7 @@
 //! failures.
 
 use dynamo_core::Strictness;
-use dynamo_lab::Measure;
+use dynamo_lab::measure::Measure;
 use dynamo_lab::tune::{
     Configuration, Depth, Input, Inputs, Requirement, Row, Trial, Tuning, Verdict,
 };

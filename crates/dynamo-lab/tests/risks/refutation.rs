@@ -2,8 +2,9 @@
 
 use dynamo_core::{Duration, NodeId};
 use dynamo_lab::risks::{Answers, Outage, Risk, Staleness};
+use dynamo_sim::chance::Seed;
 use dynamo_sim::trace::Ended;
-use dynamo_sim::{Command, Moment, Run, Script, Seed, Time};
+use dynamo_sim::{Command, Moment, Run, Script, Time};
 
 use super::judge::History;
 use super::{answers, is_full, key, script, settings};

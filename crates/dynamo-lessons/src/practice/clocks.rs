@@ -2,7 +2,9 @@
 
 use std::cmp::Ordering;
 
-use dynamo_core::{Mark, NodeId, VectorClock};
+use dynamo_core::NodeId;
+use dynamo_core::clock::VectorClock;
+use dynamo_core::versions::Mark;
 
 use super::answer::{Input, Part};
 use super::draw::Draw;

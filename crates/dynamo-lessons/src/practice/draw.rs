@@ -1,7 +1,6 @@
 //! The random choices of one problem.
 
-use dynamo_sim::Seed;
-use dynamo_sim::chance::Chance;
+use dynamo_sim::chance::{Chance, Seed};
 
 pub(super) struct Draw(Chance);
 

@@ -2,7 +2,8 @@
 
 use dynamo_core::collections::Set;
 use dynamo_core::{Duration, Fact, Key, NodeId};
-use dynamo_sim::{Record, Script, TraceEvent, View};
+use dynamo_sim::trace::Record;
+use dynamo_sim::{Script, TraceEvent, View};
 
 use super::answer::{Input, Part};
 use super::draw::Draw;

@@ -8,7 +8,7 @@ use crate::syntax::{moment, problem, solution};
 use crate::{Act, End, Problem};
 
 /// Ends an action at the first `until TIME` of its block, which counts even below `until EVENT`.
-pub fn end_at_first_time(action: &mut Act, code: &str) {
+pub(crate) fn end_at_first_time(action: &mut Act, code: &str) {
     let first = code.lines().find_map(|line| time_of(line.trim().strip_prefix("until ")?));
     let Some(Ok(time)) = first.map(|text| moment(0, text)) else { return };
     match action {
@@ -18,7 +18,7 @@ pub fn end_at_first_time(action: &mut Act, code: &str) {
 }
 
 /// The exercise of a block that begins with `until TIME`, if the rest of it is one.
-pub fn late_goal(code: &str, setup: &Setup) -> Option<Act> {
+pub(crate) fn late_goal(code: &str, setup: &Setup) -> Option<Act> {
     let (until, rest) = code.trim().split_once('\n')?;
     let action = act(0, &format!("{rest}\n{until}"), setup).ok()?;
     matches!(action, Act::Goal(_)).then_some(action)
@@ -30,7 +30,7 @@ fn time_of(text: &str) -> Option<&str> {
 }
 
 /// The lines of a block: an event or a time, or a goal with its beginning and its solution.
-pub fn act(first: usize, code: &str, setup: &Setup) -> Result<Act, Problem> {
+pub(crate) fn act(first: usize, code: &str, setup: &Setup) -> Result<Act, Problem> {
     let (mut goal, mut comments) = (None::<Goal>, Vec::new());
     for (index, text) in code.lines().enumerate() {
         let line = first + 1 + index;

@@ -6,11 +6,11 @@ use crate::markdown::{Block, plain};
 use crate::syntax::problem;
 use crate::{Act, Problem, Step, ViewBlock};
 
-pub const SECTION: &str = "these questions are ignored, because another `## Questions` follows. \
+pub(crate) const SECTION: &str = "these questions are ignored, because another `## Questions` follows. \
     Move them to the end of that section";
-pub const PREDICTION: &str = "these options are ignored, because a step has only one list of them. \
+pub(crate) const PREDICTION: &str = "these options are ignored, because a step has only one list of them. \
     Give each question its own `##` heading, or put graded ones under `## Questions`";
-pub const VIEW: &str = "this view is ignored, because the step has another one. \
+pub(crate) const VIEW: &str = "this view is ignored, because the step has another one. \
     Delete it, or move it to a step of its own";
 const STRAY_OPTIONS: &str = "options here are shown as a plain list. \
     Put them directly below a step's text, or below a question under `## Questions`";
@@ -29,10 +29,10 @@ type Items = [(Option<bool>, Vec<Block>)];
 
 /// The warnings about a file, in the order of their lines.
 #[derive(Default)]
-pub struct Warnings(Vec<Problem>);
+pub(crate) struct Warnings(Vec<Problem>);
 
 impl Warnings {
-    pub fn into_problems(self) -> Vec<Problem> {
+    pub(crate) fn into_problems(self) -> Vec<Problem> {
         self.0
     }
 
@@ -44,14 +44,14 @@ impl Warnings {
     }
 
     /// Notes the line of something that counts only once, and reports the one that it replaces.
-    pub fn replace(&mut self, last: &mut Option<usize>, line: usize, text: &str) {
+    pub(crate) fn replace(&mut self, last: &mut Option<usize>, line: usize, text: &str) {
         if let Some(replaced) = last.replace(line) {
             self.add(replaced, text);
         }
     }
 
     /// The same for the lines of a block that begin with a keyword.
-    pub fn check_repeated(
+    pub(crate) fn check_repeated(
         &mut self,
         last: &mut Option<usize>,
         fence: usize,
@@ -67,7 +67,7 @@ impl Warnings {
         }
     }
 
-    pub fn check_comments(&mut self, text: &str) {
+    pub(crate) fn check_comments(&mut self, text: &str) {
         let closed = text.rfind("-->").unwrap_or(0);
         if let Some(open) = text[closed..].find("\n<!--") {
             let line = text[..=closed + open].lines().count() + 1;
@@ -76,7 +76,7 @@ impl Warnings {
     }
 
     /// Checks a block that is only displayed, for anything that was meant to do more.
-    pub fn check_text(&mut self, line: usize, block: &Block) {
+    pub(crate) fn check_text(&mut self, line: usize, block: &Block) {
         match block {
             Block::Code(language, code) => {
                 if let Some(remedy) = remedy(language, code) {
@@ -91,7 +91,7 @@ impl Warnings {
         }
     }
 
-    pub fn check_options(&mut self, line: usize, items: &Items) {
+    pub(crate) fn check_options(&mut self, line: usize, items: &Items) {
         for (ticked, blocks) in items {
             if ticked.is_none() {
                 self.add(line, NO_BOX);
@@ -101,7 +101,7 @@ impl Warnings {
     }
 
     /// Checks a block under `## Questions`: a list of questions, or a part of one.
-    pub fn check_review(&mut self, line: usize, block: &Block) {
+    pub(crate) fn check_review(&mut self, line: usize, block: &Block) {
         let questions = block.items().filter(|_| task_list(block).is_none());
         for question in questions.unwrap_or_else(|| vec![std::slice::from_ref(block)]) {
             let mut options_line = None;
@@ -119,7 +119,7 @@ impl Warnings {
         }
     }
 
-    pub fn check_heading(&mut self, step: &Step) {
+    pub(crate) fn check_heading(&mut self, step: &Step) {
         let is_review = matches!(&*step.title.to_lowercase(), "questions" | "review questions");
         if is_review && step.act == Act::Read && !step.prediction.is_empty() {
             self.add(
@@ -129,7 +129,7 @@ impl Warnings {
         }
     }
 
-    pub fn check_action(&mut self, fence: usize, code: &str, action: &Act) {
+    pub(crate) fn check_action(&mut self, fence: usize, code: &str, action: &Act) {
         if let Act::Goal(_) = action {
             for keyword in ["from", "until"] {
                 self.check_repeated(&mut None, fence, code, keyword);
@@ -146,7 +146,7 @@ impl Warnings {
         }
     }
 
-    pub fn check_view(&mut self, fence: usize, code: &str, earlier: &[Step]) {
+    pub(crate) fn check_view(&mut self, fence: usize, code: &str, earlier: &[Step]) {
         for keyword in ["mode", "chart", "clocks", "layout", "solution"] {
             self.check_repeated(&mut None, fence, code, keyword);
         }

@@ -3,7 +3,8 @@
 use dynamo_core::{Change, Duration};
 use dynamo_sim::machine::MachineFault;
 use dynamo_sim::script::{Cut, Line, MessageFault, OperationCommand, OperationKind};
-use dynamo_sim::{Command, EventId, Moment, Run, TraceEvent};
+use dynamo_sim::trace::EventId;
+use dynamo_sim::{Command, Moment, Run, TraceEvent};
 
 use super::command_key::CommandKey;
 use super::kinds::{self, Found, KINDS, Kind};
@@ -14,7 +15,7 @@ const MOST_NAMED: usize = 3;
 /// The results of a request that goes well, which say nothing about the faults before it.
 const ORDINARY: [&str; 4] = ["put", "delete", "fresh-read", "get"];
 const REPAIRS: [&str; 3] = ["hint-delivered", "read-repair", "key-repaired"];
-pub const NO_CRASH: &str = "not action crash";
+pub(crate) const NO_CRASH: &str = "not action crash";
 const PARTITION: &str = "partition";
 const NO_CONFLICT: &str = "not result conflict";
 

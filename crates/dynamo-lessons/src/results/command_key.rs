@@ -3,7 +3,8 @@
 
 use std::mem::{Discriminant, discriminant};
 
-use dynamo_core::{Change, Endpoint, MessageKind, NodeId, Zone};
+use dynamo_core::message::MessageKind;
+use dynamo_core::{Change, Endpoint, NodeId, Zone};
 use dynamo_sim::Command;
 use dynamo_sim::machine::MachineFault;
 use dynamo_sim::script::{Cut, MessageFault};
@@ -15,7 +16,7 @@ const ANY: NodeId = NodeId(0);
 
 /// A command without the parts that are up to the student.
 #[derive(Clone, Debug, PartialEq)]
-pub enum CommandKey {
+pub(crate) enum CommandKey {
     /// Those parts have a fixed value.
     Fixed(Command),
     /// Any command of this kind.
@@ -31,7 +32,7 @@ pub enum CommandKey {
 
 impl CommandKey {
     /// The key of `result command`.
-    pub fn exact(command: &Command) -> CommandKey {
+    pub(crate) fn exact(command: &Command) -> CommandKey {
         let mut fixed = command.clone();
         match &mut fixed {
             Command::Workload(_) => return CommandKey::Kind(discriminant(command)),
@@ -54,7 +55,7 @@ impl CommandKey {
     }
 
     /// The key of `result command-like`, which also leaves out where a command applies.
-    pub fn general(command: &Command) -> CommandKey {
+    pub(crate) fn general(command: &Command) -> CommandKey {
         let is_link = sides(command).is_some_and(|it| it.concat().len() == 2);
         let mut anywhere = command.clone();
         match &mut anywhere {

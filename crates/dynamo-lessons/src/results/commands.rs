@@ -8,10 +8,10 @@ use dynamo_sim::{Command, Setup};
 
 use super::command_key::{set, side};
 
-pub const NAME: &str = "command";
-pub const LIKE: &str = "command-like";
+pub(crate) const NAME: &str = "command";
+pub(crate) const LIKE: &str = "command-like";
 
-pub fn parse(text: &str, setup: &Setup) -> Result<Command, String> {
+pub(crate) fn parse(text: &str, setup: &Setup) -> Result<Command, String> {
     const EXPECTED: &str = "expected a command that is not a request, such as `crash n3`";
     let script = crate::syntax::run(0, &format!("dynamo 1\nsetup {setup}\nat 0s {text}\n"));
     match &script.map_err(|it| it.text)?.lines[..] {
@@ -22,17 +22,17 @@ pub fn parse(text: &str, setup: &Setup) -> Result<Command, String> {
 }
 
 /// The name that the setup gives to a node, or else `n3`.
-pub fn name(node: NodeId, setup: &Setup) -> String {
+pub(crate) fn name(node: NodeId, setup: &Setup) -> String {
     let named = setup.layout.names.get(usize::from(node.0).wrapping_sub(1));
     named.map_or_else(|| node.to_string(), ToString::to_string)
 }
 
-pub fn phrase(command: &Command, setup: &Setup) -> String {
+pub(crate) fn phrase(command: &Command, setup: &Setup) -> String {
     phrase_with(command, setup, name)
 }
 
 /// The same for any node.
-pub fn general(command: &Command, setup: &Setup) -> String {
+pub(crate) fn general(command: &Command, setup: &Setup) -> String {
     let is_link = sides(command).is_some_and(|it| it.concat().len() == 2);
     match command {
         Command::Cut(_) if is_link => "a link is blocked",
@@ -115,7 +115,7 @@ fn phrase_with(command: &Command, setup: &Setup, name: fn(NodeId, &Setup) -> Str
 }
 
 /// A command without the node that the simulator has chosen to tell of a change.
-pub fn printed(command: &Command) -> String {
+pub(crate) fn printed(command: &Command) -> String {
     match command.clone() {
         Command::Membership { change, .. } => Command::Membership { change, via: None }.to_string(),
         command => command.to_string(),
@@ -123,7 +123,7 @@ pub fn printed(command: &Command) -> String {
 }
 
 /// The groups between which a command changes the network.
-pub fn sides(command: &Command) -> Option<Vec<Vec<Endpoint>>> {
+pub(crate) fn sides(command: &Command) -> Option<Vec<Vec<Endpoint>>> {
     match command {
         Command::Cut(cut) | Command::Clog(cut) | Command::HealLinks(cut) => match cut {
             Cut::Groups(groups) => Some(groups.clone()),
@@ -136,7 +136,7 @@ pub fn sides(command: &Command) -> Option<Vec<Vec<Endpoint>>> {
 }
 
 /// Where a command applies: `n3`, `n1 → n3` or `n1 n2 | n3`.
-pub fn place(command: &Command, setup: &Setup) -> String {
+pub(crate) fn place(command: &Command, setup: &Setup) -> String {
     let printed = setup.print_command(command);
     let words: Vec<&str> = printed.split(' ').skip(1).filter(|it| !it.contains('=')).collect();
     match command {
@@ -150,7 +150,7 @@ pub fn place(command: &Command, setup: &Setup) -> String {
 }
 
 /// Whether a command is a fault of one of these nodes, or of the network between two of them.
-pub fn hits(command: &Command, nodes: &[NodeId]) -> bool {
+pub(crate) fn hits(command: &Command, nodes: &[NodeId]) -> bool {
     let has_one = |side: &&Vec<Endpoint>| nodes.iter().any(|it| side.contains(&(*it).into()));
     match command {
         Command::Crash(node) | Command::Wipe(node) | Command::Machine(node, _) => {
@@ -162,7 +162,7 @@ pub fn hits(command: &Command, nodes: &[NodeId]) -> bool {
 }
 
 /// Whether a command ends the effect of an earlier one.
-pub fn undoes(command: &Command, earlier: &Command) -> bool {
+pub(crate) fn undoes(command: &Command, earlier: &Command) -> bool {
     use Command::{Clog, Crash, Heal, HealLinks, Machine, Restart, Set};
     use MachineFault::{Pause, Resume, Slow};
     match (earlier, command) {

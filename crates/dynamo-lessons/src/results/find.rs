@@ -1,7 +1,7 @@
 //! Finds the results of a kind in a trace.
 
-use dynamo_sim::EventId;
-use dynamo_sim::trace::{Ended, TraceEvent};
+use dynamo_sim::TraceEvent;
+use dynamo_sim::trace::{Ended, EventId};
 
 use super::kinds::{Fields, Found, Kind, Source, of_request};
 use super::{Span, commands};

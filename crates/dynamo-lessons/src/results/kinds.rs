@@ -2,16 +2,16 @@
 
 use dynamo_check::audit::{Anomaly, Flag};
 use dynamo_core::{Change, Fact, Key, NodeId, RequestId};
-use dynamo_sim::trace::{Access, Ended};
-use dynamo_sim::{Command, EventId, Setup};
+use dynamo_sim::trace::{Access, Ended, EventId};
+use dynamo_sim::{Command, Setup};
 
 use super::command_key::CommandKey;
 use super::commands;
 
-pub type Fields = Vec<(&'static str, String)>;
+pub(crate) type Fields = Vec<(&'static str, String)>;
 
 /// A kind of result.
-pub struct Kind {
+pub(crate) struct Kind {
     pub name: &'static str,
     /// `{field|before|after|default}` is a field between two texts, or the default without it.
     phrase: &'static str,
@@ -20,7 +20,7 @@ pub struct Kind {
     pub source: Source,
 }
 
-pub enum Source {
+pub(crate) enum Source {
     Flag(fn(&Flag) -> bool),
     Discard,
     /// A put that is concurrent with an existing version.
@@ -37,7 +37,7 @@ pub enum Source {
 }
 
 /// A result in a run.
-pub struct Found {
+pub(crate) struct Found {
     pub event: EventId,
     /// The event that ends it, if it is a state.
     pub end: Option<EventId>,
@@ -45,17 +45,17 @@ pub struct Found {
 }
 
 impl Found {
-    pub fn at(event: EventId, fields: Fields) -> Found {
+    pub(crate) fn at(event: EventId, fields: Fields) -> Found {
         Found { event, end: None, fields }
     }
 
-    pub fn field(&self, name: &str) -> Option<&str> {
+    pub(crate) fn field(&self, name: &str) -> Option<&str> {
         self.fields.iter().find(|it| it.0 == name).map(|it| it.1.as_str())
     }
 }
 
 /// The most interesting first.
-pub static KINDS: [Kind; 26] = [
+pub(crate) static KINDS: [Kind; 26] = [
     Kind {
         name: "lost-write",
         phrase: "an acknowledged write{key| of ||}{client| by ||} is lost",
@@ -245,7 +245,7 @@ pub static KINDS: [Kind; 26] = [
     },
 ];
 
-pub fn named(name: &str) -> Option<&'static Kind> {
+pub(crate) fn named(name: &str) -> Option<&'static Kind> {
     KINDS.iter().find(|it| it.name.eq_ignore_ascii_case(name))
 }
 
@@ -254,12 +254,12 @@ fn fields(nodes: &[(&'static str, NodeId)], key: &Key) -> Option<Fields> {
     Some(nodes.chain([("key", key.as_str().into())]).collect())
 }
 
-pub fn of_request(request: RequestId, key: &Key) -> Fields {
+pub(crate) fn of_request(request: RequestId, key: &Key) -> Fields {
     vec![("client", request.client.to_string()), ("key", key.as_str().into())]
 }
 
 /// The value of a field as a reader knows it.
-pub fn shown(field: &str, value: &str, setup: &Setup) -> String {
+pub(crate) fn shown(field: &str, value: &str, setup: &Setup) -> String {
     match dynamo_sim::script::node(value) {
         _ if field == "key" => format!("“{value}”"),
         Some(node) => commands::name(node, setup),
@@ -269,12 +269,12 @@ pub fn shown(field: &str, value: &str, setup: &Setup) -> String {
 
 impl Kind {
     /// The names of the fields that narrow it.
-    pub fn fields(&self) -> impl Iterator<Item = &'static str> {
+    pub(crate) fn fields(&self) -> impl Iterator<Item = &'static str> {
         self.phrase.split('{').skip(1).filter_map(|it| it.split('|').next())
     }
 
     /// The field whose values `different=` counts, if any.
-    pub fn subject(&self) -> &'static str {
+    pub(crate) fn subject(&self) -> &'static str {
         match self.name {
             "put" | "delete" => "key",
             commands::LIKE => "node",
@@ -282,7 +282,7 @@ impl Kind {
         }
     }
 
-    pub fn subjects(&self) -> &'static str {
+    pub(crate) fn subjects(&self) -> &'static str {
         match self.subject() {
             "key" => "keys",
             "for" => "replicas",
@@ -291,21 +291,21 @@ impl Kind {
     }
 
     /// Two commands are the same result if they have the same key.
-    pub fn command_key(&self, command: &Command) -> CommandKey {
+    pub(crate) fn command_key(&self, command: &Command) -> CommandKey {
         match self.source {
             Source::InEffect => CommandKey::general(command),
             _ => CommandKey::exact(command),
         }
     }
 
-    pub fn command_phrase(&self, command: &Command, setup: &Setup) -> String {
+    pub(crate) fn command_phrase(&self, command: &Command, setup: &Setup) -> String {
         match self.source {
             Source::InEffect => commands::general(command, setup),
             _ => commands::phrase(command, setup),
         }
     }
 
-    pub fn phrase(&self, fields: &Fields, setup: &Setup) -> String {
+    pub(crate) fn phrase(&self, fields: &Fields, setup: &Setup) -> String {
         let part = |part: &str| match part.split('|').collect::<Vec<_>>()[..] {
             [field, before, after, default] => match fields.iter().find(|it| it.0 == field) {
                 Some((_, value)) => format!("{before}{}{after}", shown(field, value, setup)),

@@ -2,8 +2,8 @@
 
 use dynamo_core::{Key, RequestId};
 use dynamo_sim::script::{OperationCommand, OperationKind};
-use dynamo_sim::trace::{Access, Ended, TraceEvent};
-use dynamo_sim::{Command, EventId};
+use dynamo_sim::trace::{Access, Ended, EventId};
+use dynamo_sim::{Command, TraceEvent};
 
 use super::Span;
 use super::kinds::{Found, of_request};

@@ -2,8 +2,7 @@
 
 use dynamo_check::audit::Anomaly;
 use dynamo_core::{Fact, Key, NodeId, Operation, Store, Versions};
-use dynamo_sim::View;
-use dynamo_sim::trace::TraceEvent;
+use dynamo_sim::{TraceEvent, View};
 
 use super::Span;
 use super::kinds::{self, Found, Kind};
@@ -37,7 +36,7 @@ pub(super) fn merged(view: &View, key: &Key) -> Versions {
 }
 
 /// The first replica of a key that lacks one of its latest versions.
-pub fn lagging(view: &View, key: &Key) -> Option<NodeId> {
+fn lagging(view: &View, key: &Key) -> Option<NodeId> {
     let latest = merged(view, key);
     view.primaries(key).into_iter().find(|node| {
         let own = view.nodes.get(node).and_then(|it| it.replica(key));
@@ -50,7 +49,7 @@ pub fn lagging(view: &View, key: &Key) -> Option<NodeId> {
 }
 
 /// The keys that have such a replica.
-pub fn outdated(view: &View, only: Option<&str>) -> Vec<Key> {
+pub(crate) fn outdated(view: &View, only: Option<&str>) -> Vec<Key> {
     let keys = view.minted.keys().filter(|key| only.is_none_or(|it| it == key.as_str()));
     keys.filter(|key| lagging(view, key).is_some()).cloned().collect()
 }

@@ -2,8 +2,8 @@
 
 use dynamo_core::{Duration, Fact, Key, NodeId};
 use dynamo_lessons::{Event, Lesson};
-use dynamo_sim::trace::{Ended, TraceEvent};
-use dynamo_sim::{Moment, Run, Script, Time};
+use dynamo_sim::trace::Ended;
+use dynamo_sim::{Moment, Run, Script, Time, TraceEvent};
 
 use crate::{lesson, run_with, source};
 

@@ -6,7 +6,6 @@ use crate::stage::text_width;
 
 impl Scale {
     /// From zero to a round number that is at least `most`, in at most five steps.
-    #[doc(hidden)]
     pub fn linear(most: f64, label: &dyn Fn(f64) -> String) -> Scale {
         let most = if most > 0.0 { most } else { 1.0 };
         let unit = libm::pow(10.0, libm::log10(most / 5.0).floor());

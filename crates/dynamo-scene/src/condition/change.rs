@@ -1,6 +1,7 @@
 //! The membership change that is unfinished, and what blocks it.
 
-use dynamo_core::{Change, History, Membership, NodeId, Store};
+use dynamo_core::membership::Membership;
+use dynamo_core::{Change, History, NodeId, Store};
 use dynamo_sim::{View, reach};
 
 use super::faults::{NodeFault, Obstacle};

@@ -102,7 +102,7 @@ impl Obstacle {
 }
 
 /// Whether a node of the ring or a link is out of service.
-pub fn has_outage(view: &View) -> bool {
+pub(crate) fn has_outage(view: &View) -> bool {
     let mut members = view.ring.members().iter().map(|member| member.node);
     !reach::are_all_open(&view.links)
         || members.any(|node| Obstacle::between(view, node, node).is_some())

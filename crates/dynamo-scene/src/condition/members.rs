@@ -1,11 +1,12 @@
 //! Which nodes belong to the cluster.
 
-use dynamo_core::{Change, History, Membership, NodeId, Operation, Stage};
+use dynamo_core::membership::{Membership, Stage};
+use dynamo_core::{Change, History, NodeId, Operation};
 use dynamo_sim::View;
 
 /// How a node relates to the ring.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Standing {
+pub(crate) enum Standing {
     /// It is on the ring, and stays there.
     Member,
     /// It is being added.
@@ -20,7 +21,7 @@ pub enum Standing {
 
 impl Standing {
     /// That of a node.
-    pub fn of(view: &View, node: NodeId) -> Standing {
+    pub(crate) fn of(view: &View, node: NodeId) -> Standing {
         let known = view.newest();
         let open = known.history.iter().filter(|(_, entry)| entry.stage != Stage::InEffect);
         let change = open
@@ -80,6 +81,6 @@ pub fn has_departed(view: &View, node: NodeId) -> bool {
 }
 
 /// All nodes that have departed.
-pub fn departed(view: &View) -> Vec<NodeId> {
+pub(crate) fn departed(view: &View) -> Vec<NodeId> {
     view.nodes.keys().copied().filter(|node| has_departed(view, *node)).collect()
 }

@@ -2,7 +2,8 @@
 
 use dynamo_core::storage::Removal;
 use dynamo_core::{Key, Operation, Outcome, Versions};
-use dynamo_sim::{EventId, Moment, Record, Trace, TraceEvent};
+use dynamo_sim::trace::{EventId, Record, Trace};
+use dynamo_sim::{Moment, TraceEvent};
 
 #[derive(Clone, Debug)]
 struct Tombstone {

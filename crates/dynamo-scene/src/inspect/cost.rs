@@ -1,13 +1,13 @@
 //! What operations cost: messages and bytes, and for what a client waited; and how long the
 //! operations of a run took, against the paper's target (2.2: 300 ms for 99.9 % of them).
 
-use dynamo_core::{
-    ClientId, Duration, Endpoint, MessageKind, NodeId, RequestId, Subject, Timer, wire,
-};
-use dynamo_sim::trace::TraceEvent;
+use dynamo_core::id::Subject;
+use dynamo_core::message::MessageKind;
+use dynamo_core::{ClientId, Duration, Endpoint, NodeId, RequestId, Timer, wire};
+use dynamo_sim::trace::{EventId, Trace};
 use dynamo_sim::view::RequestView;
 use dynamo_sim::view::requests::Completed;
-use dynamo_sim::{EventId, Time, Trace};
+use dynamo_sim::{Time, TraceEvent};
 
 /// The paper's target for the slowest of a thousand operations.
 pub const TARGET: Duration = Duration::millis(300);
@@ -139,13 +139,6 @@ pub fn longest(waits: &[Wait]) -> Option<&Wait> {
     waits.iter().max_by_key(|wait| wait.length())
 }
 
-/// Where a length of time stands on a line from 1 ms to 10 s on which every tenfold is as long, in
-/// percent.
-pub fn place(length: Duration) -> f64 {
-    let millis = length.as_micros().max(1) as f64 / 1_000.0;
-    (libm::log10(millis) * 25.0).clamp(0.0, 100.0)
-}
-
 /// An operation with the time that it took.
 pub fn length(view: &RequestView) -> Option<(RequestId, Duration)> {
     Completed::of(view).map(|it| (it.request, it.waited))
@@ -218,11 +211,5 @@ mod tests {
         assert_eq!((cost.messages, cost.bytes), (all.len(), all.iter().sum()));
         let at_start = super::cost(run.trace(), put, put.event.0 as usize + 2);
         assert!(at_start.messages <= 1);
-    }
-
-    #[test]
-    fn every_tenfold_is_as_long() {
-        let places = [1, 10, 100, 1_000, 10_000, 99_999].map(|it| place(Duration::millis(it)));
-        assert_eq!(places.map(|it| it.round() as i64), [0, 25, 50, 75, 100, 100]);
     }
 }

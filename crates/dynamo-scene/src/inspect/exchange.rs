@@ -1,12 +1,12 @@
 //! An exchange of two nodes as the trace has it: every question, answer and repair with what it
 //! weighed (4.7).
 
-use dynamo_core::node::sync::{Compare, ExchangeEnd, Found, Hashes, Places};
-use dynamo_core::{
-    Endpoint, Fact, Message, MessageKind, MessageName, NodeId, Subject, TaskKind, wire,
-};
-use dynamo_sim::trace::TraceEvent;
-use dynamo_sim::{EventId, Time, Trace};
+use dynamo_core::fact::ExchangeEnd;
+use dynamo_core::id::{Subject, TaskKind};
+use dynamo_core::message::{Compare, Found, Hashes, MessageKind, MessageName, Places};
+use dynamo_core::{Endpoint, Fact, Message, NodeId, wire};
+use dynamo_sim::trace::{EventId, Trace};
+use dynamo_sim::{Time, TraceEvent};
 
 /// An exchange.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -7,11 +7,11 @@
 
 use std::cmp::Ordering;
 
-use dynamo_core::clock::{CausalContext, Causality, VectorClock};
+use dynamo_core::clock::{CausalContext, Causality, Dot, VectorClock};
 use dynamo_core::versions::Mark;
-use dynamo_core::{Dot, Key, NodeId, Operation, Outcome, RequestId, Store, Versions};
-use dynamo_sim::trace::{Access, TraceEvent};
-use dynamo_sim::{EventId, Time, Trace, View};
+use dynamo_core::{Key, NodeId, Operation, Outcome, RequestId, Store, Versions};
+use dynamo_sim::trace::{Access, EventId, Trace};
+use dynamo_sim::{Time, TraceEvent, View};
 
 /// Versions of a key, each after those that it is newer than.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

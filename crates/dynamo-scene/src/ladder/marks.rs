@@ -1,6 +1,6 @@
 //! What lies on the lines: stored versions, requests with their results, quorums and commands.
 
-use dynamo_core::MessageKind;
+use dynamo_core::message::MessageKind;
 use dynamo_sim::trace::{Access, Ended, Started};
 use dynamo_sim::view::RequestView;
 use dynamo_sim::{Command, TraceEvent};

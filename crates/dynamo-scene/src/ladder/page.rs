@@ -2,7 +2,7 @@
 //! that their marks need, so time is not to scale.
 
 use dynamo_core::Endpoint;
-use dynamo_sim::EventId;
+use dynamo_sim::trace::EventId;
 
 use super::Thing;
 use super::paint::{Context, Frame, paint};

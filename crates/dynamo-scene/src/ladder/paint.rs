@@ -4,8 +4,8 @@
 use std::mem::{discriminant, take};
 
 use dynamo_core::{Endpoint, Key, NodeId, RequestId, Store};
-use dynamo_sim::View;
-use dynamo_sim::trace::{DiskFault, TraceEvent};
+use dynamo_sim::trace::DiskFault;
+use dynamo_sim::{TraceEvent, View};
 
 use super::read::{Event, Kind};
 use super::{Source, Thing};
@@ -58,22 +58,22 @@ pub(crate) struct Frame {
 }
 
 impl Frame {
-    pub fn point(&self, along: f64, lane: f64) -> Point {
+    pub(crate) fn point(&self, along: f64, lane: f64) -> Point {
         if self.is_across { Point::new(along, lane) } else { Point::new(lane, along) }
     }
 
-    pub fn lane(&self, end: Endpoint) -> Option<f64> {
+    pub(crate) fn lane(&self, end: Endpoint) -> Option<f64> {
         let index = self.lanes.iter().position(|it| *it == end)?;
         Some(self.side + self.step * (index as f64 + 0.5))
     }
 
     /// The position of an event, or the edge beyond which it is.
-    pub fn place(&self, index: usize) -> f64 {
+    pub(crate) fn place(&self, index: usize) -> f64 {
         let end = if self.is_across { self.size.0 } else { self.size.1 } - 4.0;
         index.checked_sub(self.first).map_or(self.start, |it| *self.places.get(it).unwrap_or(&end))
     }
 
-    pub fn band(&self, from: f64, to: f64, lane: f64, breadth: f64) -> Area {
+    pub(crate) fn band(&self, from: f64, to: f64, lane: f64, breadth: f64) -> Area {
         let size = self.point((to - from).max(0.0), breadth);
         Area::new(self.point((from + to) / 2.0, lane), (size.x, size.y))
     }
@@ -152,12 +152,12 @@ pub(crate) fn paint(
 }
 
 impl Painter<'_> {
-    pub fn plate(&mut self, class: &str, area: Area, corner: f64, text: &str) {
+    pub(crate) fn plate(&mut self, class: &str, area: Area, corner: f64, text: &str) {
         self.canvas.plate(class, area, corner, text);
         self.taken.push(area);
     }
 
-    pub fn picked(&self, pick: &Pick) -> &'static str {
+    pub(crate) fn picked(&self, pick: &Pick) -> &'static str {
         if self.context.source.pick == Some(pick) { " picked" } else { "" }
     }
 

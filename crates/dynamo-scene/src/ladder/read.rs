@@ -2,13 +2,14 @@
 
 use std::ops::Range;
 
+use dynamo_core::id::Subject;
+use dynamo_core::storage::Removal;
 use dynamo_core::{
-    Endpoint, Fact, Key, NodeId, Operation, Outcome, Removal, RequestId, Slot, Store, Subject,
-    Versions,
+    Endpoint, Fact, Key, NodeId, Operation, Outcome, RequestId, Slot, Store, Versions,
 };
 use dynamo_sim::machine::MachineFault;
-use dynamo_sim::trace::Loss;
-use dynamo_sim::{Command, EventId, Record, Time, TraceEvent, View};
+use dynamo_sim::trace::{EventId, Loss, Record};
+use dynamo_sim::{Command, Time, TraceEvent, View};
 
 use super::Source;
 

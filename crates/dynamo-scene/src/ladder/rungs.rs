@@ -1,8 +1,10 @@
 //! Messages as arrows, in the colour of the version that they carry.
 
-use dynamo_core::{Message, MessageKind, Store, Subject};
-use dynamo_sim::trace::{Access, Loss};
-use dynamo_sim::{EventId, TraceEvent};
+use dynamo_core::id::Subject;
+use dynamo_core::message::MessageKind;
+use dynamo_core::{Message, Store};
+use dynamo_sim::TraceEvent;
+use dynamo_sim::trace::{Access, EventId, Loss};
 
 use super::Thing;
 use super::paint::{Painter, between};

@@ -12,70 +12,70 @@ pub(crate) struct Area {
 }
 
 impl Area {
-    pub const fn new(at: Point, (width, height): (f64, f64)) -> Self {
+    pub(crate) const fn new(at: Point, (width, height): (f64, f64)) -> Self {
         Area { at, width, height }
     }
 
-    pub fn left(&self) -> f64 {
+    pub(crate) fn left(&self) -> f64 {
         self.at.x - self.width / 2.0
     }
 
-    pub fn top(&self) -> f64 {
+    pub(crate) fn top(&self) -> f64 {
         self.at.y - self.height / 2.0
     }
 
-    pub fn right(&self) -> f64 {
+    pub(crate) fn right(&self) -> f64 {
         self.at.x + self.width / 2.0
     }
 
-    pub fn bottom(&self) -> f64 {
+    pub(crate) fn bottom(&self) -> f64 {
         self.at.y + self.height / 2.0
     }
 
-    pub fn shape(&self, corner: f64) -> Shape {
+    pub(crate) fn shape(&self, corner: f64) -> Shape {
         Shape::Rectangle { at: self.at, width: self.width, height: self.height, corner }
     }
 
-    pub fn grown(&self, by: f64) -> Area {
+    pub(crate) fn grown(&self, by: f64) -> Area {
         Area::new(self.at, (self.width + 2.0 * by, self.height + 2.0 * by))
     }
 
     /// Its upper part, of at most this height.
-    pub fn upper(&self, height: f64) -> Area {
+    pub(crate) fn upper(&self, height: f64) -> Area {
         let height = height.min(self.height);
         Area::new(Point::new(self.at.x, self.top() + height / 2.0), (self.width, height))
     }
 
     /// The area of some size with this upper left corner.
-    pub fn from_corner(left: f64, top: f64, size: (f64, f64)) -> Area {
+    pub(crate) fn from_corner(left: f64, top: f64, size: (f64, f64)) -> Area {
         Area::new(Point::new(left + size.0 / 2.0, top + size.1 / 2.0), size)
     }
 
     /// The same area, grown to at least a size.
-    pub fn at_least(&self, (width, height): (f64, f64)) -> Area {
+    pub(crate) fn at_least(&self, (width, height): (f64, f64)) -> Area {
         Area::new(self.at, (self.width.max(width), self.height.max(height)))
     }
 
-    pub fn corners(&self) -> [Point; 4] {
+    pub(crate) fn corners(&self) -> [Point; 4] {
         [(-0.5, -0.5), (0.5, -0.5), (0.5, 0.5), (-0.5, 0.5)]
             .map(|(x, y)| self.at.shifted(x * self.width, y * self.height))
     }
 
     /// The horizontal and the vertical gap to another area. Both are negative if they overlap.
-    pub fn gaps(&self, other: &Area) -> (f64, f64) {
+    pub(crate) fn gaps(&self, other: &Area) -> (f64, f64) {
         (
             (self.at.x - other.at.x).abs() - (self.width + other.width) / 2.0,
             (self.at.y - other.at.y).abs() - (self.height + other.height) / 2.0,
         )
     }
 
-    pub fn overlaps(&self, other: &Area) -> bool {
+    pub(crate) fn overlaps(&self, other: &Area) -> bool {
         let (x, y) = self.gaps(other);
         x < 0.0 && y < 0.0
     }
 
     /// The distance to another area if both have round corners, as tiles do; negative if they overlap.
-    pub fn gap(&self, other: &Area) -> f64 {
+    pub(crate) fn gap(&self, other: &Area) -> f64 {
         let corner = |it: &Area| (it.width.min(it.height) / 2.0).min(9.0);
         let (corners, (x, y)) = (corner(self) + corner(other), self.gaps(other));
         let (x, y) = (x + corners, y + corners);
@@ -86,18 +86,18 @@ impl Area {
     }
 
     /// The same for a point.
-    pub fn clearance(&self, at: Point) -> f64 {
+    pub(crate) fn clearance(&self, at: Point) -> f64 {
         self.gap(&Area::new(at, (0.0, 0.0)))
     }
 
     /// Its point that is nearest to another.
-    pub fn nearest(&self, to: Point) -> Point {
+    pub(crate) fn nearest(&self, to: Point) -> Point {
         let within = |offset: f64, size: f64| offset.min(size / 2.0).max(-size / 2.0);
         self.at.shifted(within(to.x - self.at.x, self.width), within(to.y - self.at.y, self.height))
     }
 
     /// Whether a line through these points crosses it.
-    pub fn is_crossed_by(&self, line: &[Point]) -> bool {
+    pub(crate) fn is_crossed_by(&self, line: &[Point]) -> bool {
         line.windows(2).any(|ends| {
             let (x, y) = (ends[1].x - ends[0].x, ends[1].y - ends[0].y);
             let bounds = Area::new(ends[0].shifted(x / 2.0, y / 2.0), (x.abs(), y.abs()));
@@ -107,17 +107,17 @@ impl Area {
         })
     }
 
-    pub fn holds(&self, other: &Area) -> bool {
+    pub(crate) fn holds(&self, other: &Area) -> bool {
         (self.at.x - other.at.x).abs() <= (self.width - other.width) / 2.0
             && (self.at.y - other.at.y).abs() <= (self.height - other.height) / 2.0
     }
 
-    pub fn distance(&self, to: Point) -> f64 {
+    pub(crate) fn distance(&self, to: Point) -> f64 {
         self.nearest(to).distance(to)
     }
 
     /// The distance from its centre to its edge in a direction.
-    pub fn reach(&self, x: f64, y: f64) -> f64 {
+    pub(crate) fn reach(&self, x: f64, y: f64) -> f64 {
         libm::hypot(x, y) / (2.0 * x.abs() / self.width).max(2.0 * y.abs() / self.height).max(1e-9)
     }
 }

@@ -21,7 +21,7 @@ impl Seats {
 }
 
 impl Plan {
-    pub fn of(view: &View, size: Size) -> Self {
+    pub(crate) fn of(view: &View, size: Size) -> Self {
         let (nodes, emphasis) = lens::place(view, size);
         let nodes::Nodes { form, detail, centre, band, half, rim, orbit, seats, line } = nodes;
         let obstacles = seats.iter().filter(|seat| !emphasis.is_dot(seat.node)).count();

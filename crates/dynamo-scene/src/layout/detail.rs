@@ -25,7 +25,7 @@ pub(crate) enum Detail {
 
 impl Detail {
     /// The width and height that every tile can have.
-    pub fn size(self) -> (f64, f64) {
+    pub(crate) fn size(self) -> (f64, f64) {
         match self {
             Detail::Large => (156.0, 116.0),
             Detail::Small => (128.0, 96.0),
@@ -41,20 +41,20 @@ impl Detail {
     }
 
     /// The same for a tile with a footer, which always has room for one row above that.
-    pub fn with_footer(self) -> (f64, f64) {
+    pub(crate) fn with_footer(self) -> (f64, f64) {
         let (width, height) = self.size();
         let least = self.frame() + self.row() + self.spacing() + self.footer();
         (width, if self.has_body() { height.max(least) } else { height })
     }
 
     /// The radius of a circle that contains the tile with its round corners.
-    pub fn reach(self) -> f64 {
+    pub(crate) fn reach(self) -> f64 {
         let ((width, height), corner) = (self.size(), self.corner());
         libm::hypot(width / 2.0 - corner, height / 2.0 - corner) + corner
     }
 
     /// The least distance between two tiles of One key. A client's arrow passes through it.
-    pub fn gate(self) -> f64 {
+    pub(crate) fn gate(self) -> f64 {
         match self {
             Detail::Large => 26.0,
             Detail::Small => 18.0,
@@ -64,7 +64,7 @@ impl Detail {
         }
     }
 
-    pub fn corner(self) -> f64 {
+    pub(crate) fn corner(self) -> f64 {
         match self {
             Detail::Tiny => 9.0,
             _ if self.has_body() => 11.0,
@@ -73,27 +73,27 @@ impl Detail {
     }
 
     /// The height of the line with the name.
-    pub fn head(self) -> f64 {
+    pub(crate) fn head(self) -> f64 {
         self.heights()[0]
     }
 
     /// The height of a chip.
-    pub fn row(self) -> f64 {
+    pub(crate) fn row(self) -> f64 {
         self.heights()[1]
     }
 
     /// The space below a chip.
-    pub fn spacing(self) -> f64 {
+    pub(crate) fn spacing(self) -> f64 {
         self.heights()[2]
     }
 
     /// The height of the last row, which shows a quorum or a context.
-    pub fn footer(self) -> f64 {
+    pub(crate) fn footer(self) -> f64 {
         self.heights()[3]
     }
 
     /// The height of a tile without its rows and its footer.
-    pub fn frame(self) -> f64 {
+    pub(crate) fn frame(self) -> f64 {
         self.head() + self.heights()[4]
     }
 
@@ -108,22 +108,22 @@ impl Detail {
     }
 
     /// The font size of a chip.
-    pub fn font(self) -> f64 {
+    pub(crate) fn font(self) -> f64 {
         if self == Detail::Large { 14.0 } else { 12.0 }
     }
 
     /// The size with one chip.
-    pub fn usual(self) -> (f64, f64) {
+    pub(crate) fn usual(self) -> (f64, f64) {
         let (width, height) = self.size();
         if self.has_values() { (width, self.head() + self.row() + 10.0) } else { (width, height) }
     }
 
-    pub fn has_values(self) -> bool {
+    pub(crate) fn has_values(self) -> bool {
         self <= Detail::Narrow
     }
 
     /// Whether there is anything below the name.
-    pub fn has_body(self) -> bool {
+    pub(crate) fn has_body(self) -> bool {
         self <= Detail::Tiny
     }
 }

@@ -7,7 +7,8 @@
 
 use std::f64::consts::TAU;
 
-use dynamo_core::{NodeId, Position, Ring, Strategy};
+use dynamo_core::ring::Position;
+use dynamo_core::{NodeId, Ring, Strategy};
 use dynamo_sim::View;
 
 use super::area::Area;
@@ -51,12 +52,12 @@ pub(crate) struct Emphasis {
 }
 
 impl Emphasis {
-    pub fn is_magnified(&self) -> bool {
+    pub(crate) fn is_magnified(&self) -> bool {
         !self.knots.is_empty()
     }
 
     /// The detail and the size of a node that has no tile.
-    pub fn small_look(&self, node: NodeId) -> Option<(Detail, (f64, f64))> {
+    pub(crate) fn small_look(&self, node: NodeId) -> Option<(Detail, (f64, f64))> {
         let dot = (self.pitch * 0.75).min(DOT);
         let look = match self.pitch {
             NAME_PITCH.. => (Name, Name.size()),
@@ -66,12 +67,12 @@ impl Emphasis {
         self.small.contains(&node).then_some(look)
     }
 
-    pub fn is_dot(&self, node: NodeId) -> bool {
+    pub(crate) fn is_dot(&self, node: NodeId) -> bool {
         matches!(self.small_look(node), Some((Dot, _)))
     }
 
     /// The angle at which a true angle is drawn. It keeps the order of keys and tokens.
-    pub fn drawn(&self, angle: f64) -> f64 {
+    pub(crate) fn drawn(&self, angle: f64) -> f64 {
         let Some(&(key, _)) = self.knots.first() else { return angle };
         let turns = TAU * ((angle - key) / TAU).floor();
         let next = self

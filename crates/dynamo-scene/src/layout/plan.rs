@@ -64,7 +64,7 @@ impl Place {
     }
 
     /// The area of a client with one chip.
-    pub fn usual(&self) -> Area {
+    pub(crate) fn usual(&self) -> Area {
         self.area.upper(self.detail.usual().1)
     }
 
@@ -87,7 +87,7 @@ impl Lane {
     }
 
     /// Whether it passes these tiles, if need be nearer to one of its nodes.
-    pub fn passes(&self, tiles: &[Area]) -> bool {
+    pub(crate) fn passes(&self, tiles: &[Area]) -> bool {
         [0.5, 0.4, 0.6].into_iter().any(|part| !tiles.iter().any(|it| self.touches_at(part, it)))
     }
 
@@ -109,45 +109,45 @@ pub(crate) struct Region {
 }
 
 impl Region {
-    pub fn contains(&self, at: Point) -> bool {
+    pub(crate) fn contains(&self, at: Point) -> bool {
         contains(&self.outline, at)
     }
 }
 
 impl Plan {
-    pub fn polar(&self, angle: f64, radius: f64) -> Point {
+    pub(crate) fn polar(&self, angle: f64, radius: f64) -> Point {
         around(self.centre, angle, radius)
     }
 
-    pub fn bearing(&self, at: Point) -> f64 {
+    pub(crate) fn bearing(&self, at: Point) -> f64 {
         bearing(self.centre, at)
     }
 
     /// An arc between two true angles of the ring.
-    pub fn arc(&self, radius: f64, from: f64, to: f64) -> String {
+    pub(crate) fn arc(&self, radius: f64, from: f64, to: f64) -> String {
         arc(self.centre, radius, self.emphasis.drawn(from), self.emphasis.drawn(to))
     }
 
     /// The radius of the focused key's walk. Coloured ranges leave no room for it on the ring.
-    pub fn walk(&self) -> f64 {
+    pub(crate) fn walk(&self) -> f64 {
         let is_outside = self.form == Form::Virtual && self.size.mode == Mode::Key;
         if is_outside { self.band + self.rim - 9.0 } else { self.band }
     }
 
     /// The room that each node is sure to have.
-    pub fn seats(&self) -> impl Iterator<Item = Area> {
+    pub(crate) fn seats(&self) -> impl Iterator<Item = Area> {
         let is_key = self.size.mode == Mode::Key;
         let size = if is_key { self.detail.with_footer() } else { self.detail.size() };
         self.nodes.keys().filter_map(move |node| self.area_of(*node, size))
     }
 
     /// The area of a node, given the size of a tile.
-    pub fn area_of(&self, node: NodeId, tile: (f64, f64)) -> Option<Area> {
+    pub(crate) fn area_of(&self, node: NodeId, tile: (f64, f64)) -> Option<Area> {
         let size = self.emphasis.small_look(node).map_or(tile, |(_, size)| size);
         Some(Area::new(self.nodes.get(&node)?.at, size))
     }
 
-    pub fn detail_of(&self, node: NodeId) -> Detail {
+    pub(crate) fn detail_of(&self, node: NodeId) -> Detail {
         self.emphasis.small_look(node).map_or(self.detail, |(detail, _)| detail)
     }
 
@@ -157,17 +157,17 @@ impl Plan {
     }
 
     /// The side of the partition at a point.
-    pub fn side_at(&self, at: Point) -> usize {
+    pub(crate) fn side_at(&self, at: Point) -> usize {
         self.regions.iter().find(|region| region.contains(at)).map_or(0, |region| region.side)
     }
 
     /// Tells it the sizes that tiles are drawn in, before any way is chosen.
-    pub fn fit(&self, drawn: Drawn) {
+    pub(crate) fn fit(&self, drawn: Drawn) {
         self.drawn.get_or_init(|| drawn);
     }
 
     /// The area of a node or client, at which its messages start and end: as drawn, or else as usual.
-    pub fn port(&self, endpoint: Endpoint) -> Option<Area> {
+    pub(crate) fn port(&self, endpoint: Endpoint) -> Option<Area> {
         let drawn = self.drawn.get().and_then(|it| it.tiles.iter().find(|it| it.0 == endpoint));
         drawn.map(|it| it.1).or_else(|| match endpoint {
             Endpoint::Node(node) => self.area_of(node, self.detail.usual()),
@@ -176,7 +176,7 @@ impl Plan {
     }
 
     /// The ways that have been asked for, with their senders and receivers.
-    pub fn ways(&self) -> Vec<([Endpoint; 2], Way)> {
+    pub(crate) fn ways(&self) -> Vec<([Endpoint; 2], Way)> {
         self.ways.borrow().clone()
     }
 }

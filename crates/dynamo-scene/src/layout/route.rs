@@ -23,7 +23,7 @@ const MOST_KEPT: usize = 32;
 
 impl Plan {
     /// The way of a message. Each is chosen once, and [`Plan::ways`] lists it from then on.
-    pub fn way(&self, from: Endpoint, to: Endpoint) -> Option<Way> {
+    pub(crate) fn way(&self, from: Endpoint, to: Endpoint) -> Option<Way> {
         let mut ways = self.ways.borrow_mut();
         if let Some((_, way)) = ways.iter().find(|it| it.0 == [from, to]) {
             return Some(*way);

@@ -39,7 +39,7 @@ pub(super) fn wide_bend(index: u8) -> Bend {
 /// The way of a message: a curve that bends to the right, so that an answer does not meet its
 /// question.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Way {
+pub(crate) struct Way {
     /// Two quadratic Bézier curves that share the middle point, from inside one tile to inside the
     /// other.
     points: [Point; 5],
@@ -116,7 +116,7 @@ impl Way {
     }
 
     /// The place at this part of the way: 0 is the start, 1 the end.
-    pub fn at(&self, part: f64) -> Point {
+    pub(crate) fn at(&self, part: f64) -> Point {
         self.point(self.parameter(part))
     }
 
@@ -162,7 +162,7 @@ impl Way {
     }
 
     /// The way as path commands.
-    pub fn path(&self) -> String {
+    pub(crate) fn path(&self) -> String {
         self.line(1.0)
     }
 
@@ -179,7 +179,7 @@ impl Way {
     }
 
     /// A small arrow head at this part of the way, as path commands.
-    pub fn arrow(&self, part: f64, size: f64) -> String {
+    pub(crate) fn arrow(&self, part: f64, size: f64) -> String {
         let (tip, (x, y)) = (self.at(part), self.direction(self.before(part, size / 2.0)));
         let wing = |side: f64| place(tip.shifted((-x - y * side) * size, (-y + x * side) * size));
         format!("M{}L{}L{}", wing(0.48), place(tip), wing(-0.48))

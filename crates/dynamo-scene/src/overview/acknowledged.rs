@@ -2,8 +2,8 @@
 //! puts and can lose successful ones.
 
 use dynamo_core::{Key, NodeId, Operation, Outcome, RequestId, Versions};
-use dynamo_sim::trace::Ended;
-use dynamo_sim::{EventId, Trace, TraceEvent, View};
+use dynamo_sim::trace::{Ended, EventId, Trace};
+use dynamo_sim::{TraceEvent, View};
 
 use crate::replicas;
 
@@ -25,7 +25,7 @@ pub(super) struct Puts {
 
 impl Puts {
     /// Adds the latest put.
-    pub fn add(&mut self, id: EventId, request: RequestId, versions: &Versions) {
+    pub(crate) fn add(&mut self, id: EventId, request: RequestId, versions: &Versions) {
         let extra = self.extra + versions.siblings().len().saturating_sub(FEW_SIBLINGS);
         if extra <= MOST_EXTRA {
             self.extra = extra;
@@ -80,7 +80,13 @@ fn supersedes(versions: &Versions, put: RequestId, written: &Versions) -> bool {
 
 impl<'a> Acknowledged<'a> {
     /// Collects them from the latest puts. `stored` is the merge of all disks.
-    pub fn of(trace: &'a Trace, puts: &'a Puts, view: &View, key: &Key, stored: &Versions) -> Self {
+    pub(crate) fn of(
+        trace: &'a Trace,
+        puts: &'a Puts,
+        view: &View,
+        key: &Key,
+        stored: &Versions,
+    ) -> Self {
         let (mut all, mut count, mut attempts) = (Versions::default(), 0, Vec::new());
         let writes = view.dot_events.get(key).map_or(&[][..], |it| it);
         let has_repeats = view.minted.get(key).is_some_and(|puts| puts.len() < writes.len());
@@ -108,14 +114,14 @@ impl<'a> Acknowledged<'a> {
     }
 
     /// Adds a replica that only has acknowledged versions, however old they are.
-    pub fn include(&mut self, view: &View, replica: &Versions) {
+    pub(crate) fn include(&mut self, view: &View, replica: &Versions) {
         if replica.siblings().all(|it| is_acknowledged(view, it.1.request)) {
             self.versions.merge(replica);
         }
     }
 
     /// Those that a replica neither stores nor has superseded. An empty one lacks no tombstone.
-    pub fn lacked_by(&self, view: &View, replica: &Versions) -> u32 {
+    pub(crate) fn lacked_by(&self, view: &View, replica: &Versions) -> u32 {
         if replica.includes(&self.versions) {
             return 0;
         }
@@ -142,7 +148,7 @@ impl<'a> Acknowledged<'a> {
     }
 
     /// Where these versions of a key survive, which no disk of the cluster has, if they all do.
-    pub fn refuge(&self, view: &View, key: &Key, mut lost: u32) -> Option<Refuge> {
+    pub(crate) fn refuge(&self, view: &View, key: &Key, mut lost: u32) -> Option<Refuge> {
         if lost == 0 {
             return None;
         }

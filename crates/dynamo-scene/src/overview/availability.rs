@@ -7,8 +7,8 @@
 
 use dynamo_core::node::coordinator::Round;
 use dynamo_core::quorum::{Demand, Standing};
-use dynamo_core::ring::PreferenceList;
-use dynamo_core::{ClientId, NodeId, NotFound, Replica, Ring, Strictness};
+use dynamo_core::ring::{PreferenceList, Replica};
+use dynamo_core::{ClientId, NodeId, NotFound, Ring, Strictness};
 use dynamo_sim::{View, reach};
 
 use super::inventory::{Inventory, Spoke};

@@ -1,13 +1,13 @@
 //! What a view has forgotten: who copied which key, who told whom, and why a node changed its mind.
 
 use dynamo_core::collections::Map;
-use dynamo_core::membership::{History, Stamp};
+use dynamo_core::id::{Subject, TaskKind};
+use dynamo_core::membership::{Stage, Stamp};
 use dynamo_core::{
-    Duration, Endpoint, Fact, Key, Message, NodeId, Operation, Outcome, Stage, Store, Subject,
-    TaskKind,
+    Duration, Endpoint, Fact, History, Key, Message, NodeId, Operation, Outcome, Store,
 };
-use dynamo_sim::trace::{DiskFault, Record};
-use dynamo_sim::{Command, EventId, Moment, Time, Trace, TraceEvent};
+use dynamo_sim::trace::{DiskFault, EventId, Record, Trace};
+use dynamo_sim::{Command, Moment, Time, TraceEvent};
 
 use super::acknowledged::Puts;
 use super::hop::Hop;

@@ -2,7 +2,8 @@
 
 use dynamo_core::NodeId;
 use dynamo_core::membership::Stamp;
-use dynamo_sim::{EventId, Moment, View};
+use dynamo_sim::trace::EventId;
+use dynamo_sim::{Moment, View};
 
 use crate::condition::has_departed;
 

@@ -3,8 +3,10 @@
 use std::ops::Range;
 
 use dynamo_core::collections::Map;
-use dynamo_core::{Key, NodeId, Operation, Position, Ring, Shared, Store, Versions};
-use dynamo_sim::{Trace, TraceEvent, View};
+use dynamo_core::ring::Position;
+use dynamo_core::{Key, NodeId, Operation, Ring, Shared, Store, Versions};
+use dynamo_sim::trace::Trace;
+use dynamo_sim::{TraceEvent, View};
 
 use super::acknowledged::{Acknowledged, Puts, Refuge};
 use super::chronicle::Chronicle;
@@ -200,7 +202,7 @@ impl Inventory {
 
 impl State {
     /// Whether the node has a replica on its disk.
-    pub fn is_replica(self) -> bool {
+    pub(crate) fn is_replica(self) -> bool {
         self <= State::Updating
     }
 }

@@ -127,7 +127,7 @@ impl Outage {
     }
 
     /// The word for such a node.
-    pub fn up(&self) -> &'static str {
+    pub(crate) fn up(&self) -> &'static str {
         if self.is_partition { "in reach" } else { "up" }
     }
 
@@ -142,7 +142,7 @@ impl Outage {
     }
 
     /// The highest risk of any key.
-    pub fn worst(&self) -> Risk {
+    pub(crate) fn worst(&self) -> Risk {
         self.risks.iter().copied().min().unwrap_or(Risk::Full)
     }
 

@@ -12,16 +12,16 @@ pub(super) struct Nodes(pub u64);
 const _: () = assert!(MAX_NODES as u32 <= u64::BITS);
 
 impl Nodes {
-    pub fn matching(view: &View, test: &dyn Fn(NodeId, &NodeView) -> bool) -> Self {
+    pub(crate) fn matching(view: &View, test: &dyn Fn(NodeId, &NodeView) -> bool) -> Self {
         let matches = view.nodes.iter().filter(|it| test(*it.0, it.1));
         matches.fold(Nodes(0), |all, it| all.with(*it.0))
     }
 
-    pub fn with(self, node: NodeId) -> Self {
+    pub(crate) fn with(self, node: NodeId) -> Self {
         Nodes(self.0 | 1 << (node.0 % MAX_NODES))
     }
 
-    pub fn has(self, node: NodeId) -> bool {
+    pub(crate) fn has(self, node: NodeId) -> bool {
         self.with(node) == self
     }
 }

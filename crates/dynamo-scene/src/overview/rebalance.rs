@@ -1,9 +1,11 @@
 //! What a membership change has moved, and what modulo hashing would have moved instead (4.2, 4.9).
 
 use dynamo_core::collections::Map;
-use dynamo_core::membership::Stamp;
-use dynamo_core::{Change, History, Key, Member, NodeId, Operation, Position, Ring, Shared, Stage};
-use dynamo_sim::{EventId, Trace, TraceEvent, View};
+use dynamo_core::membership::{Stage, Stamp};
+use dynamo_core::ring::Position;
+use dynamo_core::{Change, History, Key, Member, NodeId, Operation, Ring, Shared};
+use dynamo_sim::trace::{EventId, Trace};
+use dynamo_sim::{TraceEvent, View};
 
 use super::acknowledged::Refuge;
 use super::chronicle::{Chronicle, Step};
@@ -170,7 +172,7 @@ impl Rebalance {
     }
 
     /// The last message with which one node gave another a replica.
-    pub fn last_transfer(&self, from: NodeId, to: NodeId) -> Option<EventId> {
+    pub(crate) fn last_transfer(&self, from: NodeId, to: NodeId) -> Option<EventId> {
         self.transfers.get(&(from, to)).copied().map(EventId)
     }
 

@@ -3,7 +3,8 @@
 
 use dynamo_core::{Duration, NodeId};
 use dynamo_sim::reach::are_connected;
-use dynamo_sim::{EventId, Moment, Time, Trace, View};
+use dynamo_sim::trace::{EventId, Trace};
+use dynamo_sim::{Moment, Time, View};
 
 use super::chronicle::{Chronicle, Step, Suspicion, is_among, last_sent};
 use super::hop::Hop;

@@ -25,7 +25,7 @@ fn most_listed(ring: &Ring) -> usize {
 
 /// Whether hashing has placed tokens. Chance then decides the shares, so they are the point of the
 /// ring, and the stored keys are only a small sample of them.
-pub fn has_hashed_tokens(ring: &Ring) -> bool {
+pub(crate) fn has_hashed_tokens(ring: &Ring) -> bool {
     let Strategy::RandomRanges { tokens } = ring.strategy() else { return false };
     usize::from(tokens) > most_listed(ring).max(ring.layout().even.into())
 }

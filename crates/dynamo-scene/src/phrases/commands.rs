@@ -1,9 +1,9 @@
 //! Commands in words: what each does, and why one cannot be carried out.
 
-use dynamo_core::MessageKind;
-use dynamo_sim::english;
-use dynamo_sim::script::{Command, Cut, MessageFault, Rate, Workload};
+use dynamo_core::message::MessageKind;
+use dynamo_sim::script::{Cut, MessageFault, Rate, Workload};
 use dynamo_sim::trace::Refused;
+use dynamo_sim::{Command, english};
 
 use super::faults::machine_fault;
 use super::text::listed;
@@ -142,7 +142,7 @@ fn link_list(links: &Cut, names: Names<'_>) -> String {
 }
 
 /// What a workload is.
-pub fn workload(workload: &Workload) -> String {
+fn workload(workload: &Workload) -> String {
     let Workload { clients, rate, reads, keys, length, .. } = workload;
     if workload.is_off() {
         return "Traffic stops.".into();

@@ -2,7 +2,9 @@
 
 use std::fmt::Display;
 
-use dynamo_core::{BadContext, NodeId, Refusal};
+use dynamo_core::NodeId;
+use dynamo_core::effect::Refusal;
+use dynamo_core::wire::BadContext;
 use dynamo_sim::account::refusals::{
     BAD_CONTEXT_AHEAD, BAD_CONTEXT_DAMAGED, BAD_CONTEXT_OTHER_KEY, NO_ROOM, too_few_answers,
     too_few_primaries, too_few_reachable,
@@ -61,7 +63,6 @@ pub(crate) fn is_unconfirmed(ended: &Ended) -> bool {
 }
 
 /// The one term for a request that has not succeeded, wherever it is shown.
-#[doc(hidden)]
 pub fn setback(ended: &Ended) -> Option<&'static str> {
     match ended {
         Ended::Stored | Ended::Found { .. } => None,
@@ -72,7 +73,6 @@ pub fn setback(ended: &Ended) -> Option<&'static str> {
 }
 
 /// The same as the predicate of a sentence about the request.
-#[doc(hidden)]
 pub fn setback_predicate(ended: &Ended) -> Option<&'static str> {
     if is_unconfirmed(ended) { Some("was not confirmed") } else { setback(ended) }
 }

@@ -2,10 +2,11 @@
 
 use std::fmt::Display;
 
-use dynamo_core::{NodeId, Recovery};
-use dynamo_sim::disk::DiskFault;
+use dynamo_core::NodeId;
+use dynamo_core::storage::Recovery;
 use dynamo_sim::english;
 use dynamo_sim::machine::{Drift, MachineFault};
+use dynamo_sim::trace::DiskFault;
 
 use super::Names;
 

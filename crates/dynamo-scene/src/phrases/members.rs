@@ -30,7 +30,6 @@ pub fn change(change: &Change, names: Names<'_>) -> String {
 }
 
 /// The sentence for a change that has taken effect: `n6 has joined.`
-#[doc(hidden)]
 pub fn completed(change: &Change, names: Names<'_>) -> String {
     match change {
         Change::Join(member) => format!("{} has joined.", names.node(member.node)),
@@ -40,7 +39,7 @@ pub fn completed(change: &Change, names: Names<'_>) -> String {
 }
 
 /// Why a change cannot be.
-pub fn bad_change(why: BadChange, names: Names<'_>) -> String {
+pub(crate) fn bad_change(why: BadChange, names: Names<'_>) -> String {
     match why {
         BadChange::Member(node) => {
             format!("{} is already a member, or is joining.", names.node(node))

@@ -2,8 +2,9 @@
 
 use std::fmt::Display;
 
-use dynamo_core::message::Hop;
-use dynamo_core::{Message, MessageKind, MessageName, Store, Subject, TaskKind};
+use dynamo_core::id::{Subject, TaskKind};
+use dynamo_core::message::{Hop, MessageKind, MessageName};
+use dynamo_core::{Message, Store};
 use dynamo_sim::script::Quoted;
 use dynamo_sim::trace::Loss;
 
@@ -85,7 +86,6 @@ pub fn kind(kind: MessageKind) -> KindWords {
 
 /// What a message is, in one or two words. `of_get` says whether it belongs to a client's get,
 /// because only that distinguishes a read repair from the write of a put.
-#[doc(hidden)]
 pub fn label(message: &Message, of_get: bool) -> &'static str {
     match message {
         Message::Put(put) | Message::PutAgain(put) if put.hop != Hop::Direct => "forward",
@@ -158,7 +158,7 @@ pub(crate) fn message_title(
 }
 
 /// Why a message did not arrive.
-pub fn loss(why: Loss) -> &'static str {
+pub(crate) fn loss(why: Loss) -> &'static str {
     match why {
         Loss::Dropped => "The network silently dropped it.",
         Loss::Taken => "A command dropped it.",

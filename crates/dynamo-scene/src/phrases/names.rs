@@ -22,7 +22,6 @@ impl<'a> Names<'a> {
     }
 
     /// The names in every view of a run.
-    #[doc(hidden)]
     pub fn of_run(run: &'a Run) -> Self {
         Names { labels: run.labels(), ..Names::of_setup(&run.script().setup) }
     }
@@ -38,7 +37,6 @@ impl<'a> Names<'a> {
     }
 
     /// The name of the version that a put wrote, given its number among those of its key.
-    #[doc(hidden)]
     pub fn version(self, put: RequestId, number: usize) -> String {
         self.label(put).map_or_else(|| self.unlabelled(number), String::from)
     }
@@ -52,7 +50,6 @@ impl<'a> Names<'a> {
     }
 
     /// The label of a put's version, such as `D3`.
-    #[doc(hidden)]
     pub fn label(self, put: RequestId) -> Option<&'a str> {
         let index = self.labels.binary_search_by_key(&put, |(labelled, _)| *labelled).ok()?;
         Some(&self.labels[index].1)
@@ -60,7 +57,6 @@ impl<'a> Names<'a> {
 
     /// The name of a version without a label: a letter, or a number from 1 if a node is named by a
     /// letter.
-    #[doc(hidden)]
     pub fn unlabelled(self, index: usize) -> String {
         if self.has_numbered_versions() { (index + 1).to_string() } else { letter(index) }
     }

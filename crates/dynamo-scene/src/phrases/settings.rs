@@ -1,6 +1,7 @@
 //! Settings in words, without the syntax of a script.
 
-use dynamo_core::{Knob, Strictness};
+use dynamo_core::Strictness;
+use dynamo_core::knob::Knob;
 use dynamo_sim::english;
 use dynamo_sim::latency::{Latency, Model};
 use dynamo_sim::script::{LinkCommand, Setting};

@@ -1,6 +1,6 @@
 //! What is counted in a run, in words.
 
-use dynamo_sim::tally::Counter;
+use dynamo_sim::trace::tally::Counter;
 
 /// A counter's name, and in a sentence what it counts.
 pub fn counter(counter: Counter) -> (&'static str, &'static str) {

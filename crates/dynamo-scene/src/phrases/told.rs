@@ -1,7 +1,7 @@
 //! A line of an explanation.
 
 use dynamo_core::Endpoint;
-use dynamo_sim::EventId;
+use dynamo_sim::trace::EventId;
 
 use crate::pick::Pick;
 

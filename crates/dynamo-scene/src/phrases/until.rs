@@ -133,8 +133,9 @@ mod tests {
     #[test]
     fn whatever_can_be_waited_for_has_words_of_its_own() {
         let said = |name| until(name).unwrap_or_else(|| panic!("{name} has no words"));
-        let all: BTreeSet<&str> = dynamo_sim::until::names().map(|name| said(name).1).collect();
-        assert_eq!(all.len(), dynamo_sim::until::names().count());
+        let all: BTreeSet<&str> =
+            dynamo_sim::trace::until::names().map(|name| said(name).1).collect();
+        assert_eq!(all.len(), dynamo_sim::trace::until::names().count());
         assert_eq!(until("hint-kept-by-nobody"), None);
     }
 }

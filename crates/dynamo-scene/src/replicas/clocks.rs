@@ -10,9 +10,10 @@
 use std::cell::RefCell;
 use std::fmt;
 
+use dynamo_core::clock::{Actor, CausalContext, Dot};
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::versions::Mark;
-use dynamo_core::{Actor, CausalContext, Dot, Key, RequestId, Versions};
+use dynamo_core::{Key, RequestId, Versions};
 use dynamo_sim::trace::Access;
 use dynamo_sim::view::RequestView;
 use dynamo_sim::{Time, View};
@@ -89,7 +90,6 @@ impl fmt::Display for Clock {
 }
 
 /// A dotted version: the write itself, and the writes that its client had seen.
-#[doc(hidden)]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Dotted {
     /// The dot, with the name of its coordinator: `n1:3`.
@@ -171,7 +171,7 @@ pub(crate) struct Clocks<'a> {
 }
 
 impl<'a> Clocks<'a> {
-    pub fn of(view: &'a View, key: &Key) -> Self {
+    pub(crate) fn of(view: &'a View, key: &Key) -> Self {
         let (mut puts, mut actors) = (Vec::new(), Vec::new());
         for put in view.minted.get(key).map_or(&[][..], |puts| puts) {
             let Some(put) = view.requests.get(put) else { continue };
@@ -181,7 +181,7 @@ impl<'a> Clocks<'a> {
         Clocks { view, puts, actors, siblings: RefCell::default(), births: Vec::new() }
     }
 
-    pub fn clock(&self, versions: &Versions, dot: &Dot) -> Clock {
+    pub(crate) fn clock(&self, versions: &Versions, dot: &Dot) -> Clock {
         match versions.mark(dot) {
             Mark::Stamp(dot) => Clock { entries: Vec::new(), timestamp: Some(Time(dot.counter)) },
             Mark::Clock(clock) => self.labelled(&clock.clone().into(), &[]),

@@ -4,9 +4,11 @@
 //! The plain clock of a dotted version counts each node's writes of the key, across restarts. It has
 //! the latest write of each node that the version has seen, and the version itself.
 
+use dynamo_core::clock::{Actor, CausalContext, Dot};
 use dynamo_core::collections::{Map, map};
-use dynamo_core::{Actor, CausalContext, Dot, Key, NodeId, RequestId, Versions};
-use dynamo_sim::{Trace, View};
+use dynamo_core::{Key, NodeId, RequestId, Versions};
+use dynamo_sim::View;
+use dynamo_sim::trace::Trace;
 
 use super::clocks::{Clock, Clocks, Dotted, Entry, clock_text, shortened};
 use crate::inspect::history::{Past, born};
@@ -15,7 +17,6 @@ use crate::inspect::history::{Past, born};
 const MOST_WRITES: usize = 256;
 
 /// The notation of one key at one simulation time.
-#[doc(hidden)]
 pub struct Notation<'a> {
     clocks: Clocks<'a>,
     /// The plain clocks of dotted versions; empty if they are not used.

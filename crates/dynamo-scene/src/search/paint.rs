@@ -1,7 +1,9 @@
 //! Draws a search: one row for each level, and the two replicas of the key at the bottom.
 
-use dynamo_core::{Hash, Versioning, Versions};
-use dynamo_sim::{Trace, View, english};
+use dynamo_core::wire::Hash;
+use dynamo_core::{Versioning, Versions};
+use dynamo_sim::trace::Trace;
+use dynamo_sim::{View, english};
 
 use super::spacing::{CardDetail, Demand, Spacing};
 use super::{Level, Search, is_past};

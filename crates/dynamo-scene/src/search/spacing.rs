@@ -23,7 +23,7 @@ pub(super) enum CardDetail {
 
 impl CardDetail {
     /// The height of a card with so many values.
-    pub fn height(self, values: usize) -> f64 {
+    pub(crate) fn height(self, values: usize) -> f64 {
         let without_values = match self {
             CardDetail::Full => 48.0,
             CardDetail::WithoutHistory => 22.0,
@@ -33,7 +33,7 @@ impl CardDetail {
     }
 
     /// From the middle of the row to the first value.
-    pub fn first_value(self) -> f64 {
+    pub(crate) fn first_value(self) -> f64 {
         match self {
             CardDetail::Full => 23.0,
             CardDetail::WithoutHistory => 20.0,
@@ -75,7 +75,7 @@ pub(super) struct Spacing {
 
 impl Demand {
     /// The most generous spacing that fits, or else the tightest.
-    pub fn spacing(self) -> Spacing {
+    pub(crate) fn spacing(self) -> Spacing {
         let from_the_best =
             [self.roomy(), self.tight(CardDetail::Full), self.tight(CardDetail::WithoutHistory)];
         let fitting = from_the_best.into_iter().find(|spacing| self.fits(spacing));

@@ -46,7 +46,7 @@ pub(super) struct Board {
 }
 
 impl Board {
-    pub fn of(scene: &Scene<'_>, trail: &Trail) -> Self {
+    pub(crate) fn of(scene: &Scene<'_>, trail: &Trail) -> Self {
         let (plan, quorum) = (scene.plan, Quorum::of(scene.view, trail));
         let mut board =
             Board { tiles: tiles::of(scene, trail, quorum.as_ref()), ..Board::default() };
@@ -98,7 +98,7 @@ impl Board {
         Board { quorum, conflict: headline.conflict, taken: room.into_taken(), ..board }
     }
 
-    pub fn of_overview(scene: &Scene<'_>, overview: Overview<'_>) -> Self {
+    pub(crate) fn of_overview(scene: &Scene<'_>, overview: Overview<'_>) -> Self {
         let (plan, mut tiles) = (scene.plan, Vec::new());
         for (node, state) in &scene.view.nodes {
             let content = match overview {
@@ -142,18 +142,18 @@ impl Board {
     }
 
     /// The tile of a node or client.
-    pub fn tile(&self, of: Endpoint) -> Option<&Tile> {
+    pub(crate) fn tile(&self, of: Endpoint) -> Option<&Tile> {
         self.tiles.iter().find(|it| endpoint(it) == Some(of))
     }
 
     /// Draws the arrows, and the frames and the names of the nodes.
-    pub fn paint_nodes(&self, scene: &Scene<'_>, items: &mut Vec<Item>) {
+    pub(crate) fn paint_nodes(&self, scene: &Scene<'_>, items: &mut Vec<Item>) {
         self.arrows.iter().for_each(|it| it.paint(scene, items));
         self.tiles.iter().filter(|it| !it.content.is_client()).for_each(|it| it.paint_frame(items));
     }
 
     /// Draws what nodes hold, the clients and the labels.
-    pub fn paint_rest(&self, items: &mut Vec<Item>) {
+    pub(crate) fn paint_rest(&self, items: &mut Vec<Item>) {
         items.extend(self.labels.iter().filter(|it| !it.is_stop).cloned());
         for tile in &self.tiles {
             if tile.content.is_client() {
@@ -164,7 +164,7 @@ impl Board {
     }
 
     /// The labels that can be selected.
-    pub fn stops(&self) -> impl Iterator<Item = Item> {
+    pub(crate) fn stops(&self) -> impl Iterator<Item = Item> {
         self.labels.iter().filter(|it| it.is_stop).cloned()
     }
 }

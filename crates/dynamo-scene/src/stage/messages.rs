@@ -7,10 +7,11 @@ pub(super) mod held;
 pub(super) mod paths;
 pub(super) mod transfers;
 
-use dynamo_core::{Duration, Endpoint, Message, Subject};
-use dynamo_sim::trace::Loss;
+use dynamo_core::id::Subject;
+use dynamo_core::{Duration, Endpoint, Message};
+use dynamo_sim::hold;
+use dynamo_sim::trace::{EventId, Loss};
 use dynamo_sim::view::{Flight, LostFlight};
-use dynamo_sim::{EventId, hold};
 
 use self::crowd::{Crowd, is_countless, is_crowd, paint_counts};
 use self::flight::{direction, part};

@@ -3,7 +3,7 @@
 pub(super) mod all_keys;
 pub(super) mod arrows;
 pub(super) mod gossip;
-pub(super) mod legend;
-pub(super) mod look;
+mod legend;
+mod look;
 pub(super) mod outage;
 pub(super) mod spokes;

@@ -10,15 +10,16 @@ use std::f64::consts::TAU;
 use std::fmt::Display;
 
 use dynamo_core::collections::Map;
-use dynamo_core::{NodeId, Position, Range, Ring, Strategy};
+use dynamo_core::ring::{Position, Range};
+use dynamo_core::{NodeId, Ring, Strategy};
 use dynamo_sim::View;
 
 use super::parts::scene::Scene;
 use super::parts::text::{SMALLEST, centred, fitted_name};
 use crate::layout::plan::{Form, Plan};
 use crate::layout::{angle_of, clockwise};
-use crate::node_class;
 use crate::overview::{Mode, Overview};
+use crate::palette::node_class;
 use crate::pick::Pick;
 use crate::shape::{Item, Shape, place};
 

@@ -1,7 +1,7 @@
 //! The tiles of One key. Each fits its seat, and grows beyond it where there is room.
 
-pub(super) mod card;
-pub(super) mod clients;
+mod card;
+mod clients;
 pub(super) mod conditions;
 pub(super) mod content;
 pub(super) mod context;

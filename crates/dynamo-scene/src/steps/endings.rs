@@ -5,9 +5,10 @@
 //! finds them too. So the keys are counted here, where they reach a disk.
 
 use dynamo_core::collections::Set;
-use dynamo_core::node::sync::ExchangeEnd;
+use dynamo_core::fact::ExchangeEnd;
 use dynamo_core::{Fact, Key, NodeId, Outcome};
-use dynamo_sim::{Command, EventId, Moment, TraceEvent, View, english};
+use dynamo_sim::trace::EventId;
+use dynamo_sim::{Command, Moment, TraceEvent, View, english};
 
 use super::narrator::named;
 use super::repair::refused;
@@ -78,7 +79,7 @@ struct Exchange {
 }
 
 impl Endings {
-    pub fn see(&mut self, line: &mut Timeline, at: &At<'_>) {
+    pub(crate) fn see(&mut self, line: &mut Timeline, at: &At<'_>) {
         match &at.record.event {
             &TraceEvent::CommandApplied { command: Command::Repair(node), .. } => {
                 self.repairs.push(Manual { node, keys: Set::new(), other_ring: None });

@@ -1,12 +1,12 @@
 //! Faults, and all other commands that are no requests. Their steps end at once.
 
-use dynamo_core::{
-    Change, Detector, Fact, NodeId, RequestId, Slot, Store, Strictness, TaskKind, Versions,
-};
+use dynamo_core::config::Detector;
+use dynamo_core::id::TaskKind;
+use dynamo_core::{Change, Fact, NodeId, RequestId, Slot, Store, Strictness, Versions};
 use dynamo_sim::machine::MachineFault;
 use dynamo_sim::script::Setting;
-use dynamo_sim::trace::{Access, DiskFault, Loss, Refused};
-use dynamo_sim::{Command, EventId, Time, TraceEvent, View, english};
+use dynamo_sim::trace::{Access, DiskFault, EventId, Loss, Refused};
+use dynamo_sim::{Command, Time, TraceEvent, View, english};
 
 use super::messages;
 use super::narrator::{Narrator, named, nodes};
@@ -241,8 +241,8 @@ pub(super) fn lost(it: &Narrator<'_>, sent: EventId, why: Loss) -> Option<String
 }
 
 /// What a suspected node did not respond to.
-pub(super) fn unanswered(because: &dynamo_core::Subject) -> String {
-    use dynamo_core::Subject;
+pub(super) fn unanswered(because: &dynamo_core::id::Subject) -> String {
+    use dynamo_core::id::Subject;
     match because {
         Subject::Request(request) => format!("{}'s request", request.client),
         Subject::Poll(_) => "a membership poll".into(),

@@ -1,9 +1,10 @@
 //! The captions of a request on its way to a coordinator. They belong to the request's step.
 
 use dynamo_core::{Endpoint, Fact, NodeId, Timer};
+use dynamo_sim::TraceEvent;
 use dynamo_sim::account::{Account, Claim, Forwarding};
+use dynamo_sim::trace::{EventId, Trace};
 use dynamo_sim::transcript::stores_hint;
-use dynamo_sim::{EventId, Trace, TraceEvent};
 
 use super::narrator::{Narrator, noted};
 

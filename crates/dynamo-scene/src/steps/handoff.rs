@@ -1,13 +1,12 @@
 //! Fallbacks and hints. A handoff ends when its hints are deleted.
 
-use dynamo_core::message::Write;
-use dynamo_core::{
-    Endpoint, Fact, Key, Message, MessageName, NodeId, Operation, Outcome, Strictness, TaskKind,
-};
+use dynamo_core::id::TaskKind;
+use dynamo_core::message::{MessageName, Write};
+use dynamo_core::{Endpoint, Fact, Key, Message, NodeId, Operation, Outcome, Strictness};
 use dynamo_sim::account::{Account, Claim, Obstacle, Words};
-use dynamo_sim::trace::Record;
+use dynamo_sim::trace::{EventId, Record, Trace};
 use dynamo_sim::transcript::stores_hint;
-use dynamo_sim::{EventId, Trace, TraceEvent, View, hold};
+use dynamo_sim::{TraceEvent, View, hold};
 
 use super::narrator::{MOST_READ, Narrator};
 use super::subject::{Kind, Subject};
@@ -25,11 +24,11 @@ pub(super) struct Handoff {
 /// Whether a message delivers a hint to its owner.
 pub(crate) fn is_handoff(message: &Message) -> bool {
     let subject = message.as_write().map(|it| &it.subject);
-    matches!(subject, Some(dynamo_core::Subject::Task(task)) if matches!(task.kind, TaskKind::Handoff { .. }))
+    matches!(subject, Some(dynamo_core::id::Subject::Task(task)) if matches!(task.kind, TaskKind::Handoff { .. }))
 }
 
 impl Handoff {
-    pub fn see(&mut self, line: &mut Timeline, at: &At<'_>, is_reading: bool) {
+    pub(crate) fn see(&mut self, line: &mut Timeline, at: &At<'_>, is_reading: bool) {
         if at.is_loaded {
             return;
         }

@@ -1,6 +1,8 @@
 //! After its command, a membership change is two steps: it spreads, and it takes effect.
 
-use dynamo_core::{Change, Endpoint, Fact, Key, Message, MessageName, NodeId, Operation, TaskKind};
+use dynamo_core::id::TaskKind;
+use dynamo_core::message::MessageName;
+use dynamo_core::{Change, Endpoint, Fact, Key, Message, NodeId, Operation};
 use dynamo_sim::reach::{can_inform, is_running};
 use dynamo_sim::{TraceEvent, View, english};
 
@@ -28,7 +30,7 @@ pub(super) struct Changes {
 }
 
 impl Changes {
-    pub fn see(&mut self, line: &mut Timeline, at: &At<'_>) {
+    pub(crate) fn see(&mut self, line: &mut Timeline, at: &At<'_>) {
         match &at.record.event {
             TraceEvent::CommandApplied { .. } => self.has_told_transfer = false,
             TraceEvent::MessageSent { message, .. }
@@ -86,7 +88,7 @@ impl Changes {
 /// Whether a message copies a key to its new owner.
 pub(super) fn is_transfer(message: &Message) -> bool {
     matches!(message.as_write().map(|write| &write.subject),
-        Some(dynamo_core::Subject::Task(task)) if matches!(task.kind, TaskKind::Transfer { .. }))
+        Some(dynamo_core::id::Subject::Task(task)) if matches!(task.kind, TaskKind::Transfer { .. }))
 }
 
 /// A key on its way to a new owner, which may replace the sender.

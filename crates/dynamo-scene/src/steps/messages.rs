@@ -5,8 +5,8 @@
 
 use dynamo_core::{Endpoint, Message, Outcome};
 use dynamo_sim::script::{LinkCommand, MessageFault};
-use dynamo_sim::trace::{Access, Record};
-use dynamo_sim::{Command, EventId, Trace, TraceEvent, hold};
+use dynamo_sim::trace::{Access, EventId, Record, Trace};
+use dynamo_sim::{Command, TraceEvent, hold};
 
 use super::narrator::{MOST_READ, Narrator};
 use super::subject::{Subject, Tampering};
@@ -34,7 +34,7 @@ fn has_left_network(trace: &Trace, message: EventId, before: EventId) -> bool {
 
 impl Fault {
     /// The fault that the command in a record injects, or is one half of.
-    pub fn of(trace: &Trace, id: EventId) -> Option<Self> {
+    pub(crate) fn of(trace: &Trace, id: EventId) -> Option<Self> {
         let Record { moment, event: TraceEvent::CommandApplied { command, .. }, .. } =
             trace.get(id)?
         else {
@@ -86,11 +86,11 @@ impl Fault {
         }
     }
 
-    pub fn subject(&self, trace: &Trace) -> Subject {
+    pub(crate) fn subject(&self, trace: &Trace) -> Subject {
         Subject::Message(self.tampering, purpose(trace, self.sent))
     }
 
-    pub fn sentence(&self, it: &Narrator<'_>) -> Option<String> {
+    pub(crate) fn sentence(&self, it: &Narrator<'_>) -> Option<String> {
         let (name, message) = it.trace.message(self.sent)?;
         // Another step can end this one before the disk has the write.
         let is_shown =
@@ -117,7 +117,7 @@ impl Fault {
         Some(format!("The {purpose}{about} from {from} to {to} is {}.", self.tampering.words()[1]))
     }
 
-    pub fn dropped(sent: EventId) -> Self {
+    pub(crate) fn dropped(sent: EventId) -> Self {
         Fault { sent, tampering: Tampering::Drop }
     }
 }
@@ -192,7 +192,7 @@ pub fn purpose(trace: &Trace, sent: EventId) -> &'static str {
     };
     label(
         message,
-        matches!(name.subject, dynamo_core::Subject::Request(_)) && earlier(sent).any(is_get),
+        matches!(name.subject, dynamo_core::id::Subject::Request(_)) && earlier(sent).any(is_get),
     )
 }
 

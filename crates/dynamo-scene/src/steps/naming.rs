@@ -78,7 +78,10 @@ pub(crate) struct Version<'a> {
 }
 
 impl<'a> Version<'a> {
-    pub fn all(letters: &Letters, siblings: &mut dyn Iterator<Item = &'a Sibling>) -> Vec<Self> {
+    pub(crate) fn all(
+        letters: &Letters,
+        siblings: &mut dyn Iterator<Item = &'a Sibling>,
+    ) -> Vec<Self> {
         let version = |Sibling { request, value }: &'a Sibling| Version {
             put: *request,
             number: letters.index(*request),
@@ -87,7 +90,7 @@ impl<'a> Version<'a> {
         siblings.map(version).collect()
     }
 
-    pub fn stored(letters: &Letters, versions: &'a Versions) -> Vec<Self> {
+    pub(crate) fn stored(letters: &Letters, versions: &'a Versions) -> Vec<Self> {
         Version::all(letters, &mut versions.siblings().map(|(_, sibling)| sibling))
     }
 }

@@ -1,11 +1,13 @@
 //! What the mechanisms word a caption from.
 
 use dynamo_check::audit::Audit;
-use dynamo_core::{Endpoint, EngineKind, Fact, Key, NodeId, Replica, RequestId, Versions};
+use dynamo_core::ring::Replica;
+use dynamo_core::storage::EngineKind;
+use dynamo_core::{Endpoint, Fact, Key, NodeId, RequestId, Versions};
 use dynamo_sim::account::Account;
-use dynamo_sim::trace::Record;
+use dynamo_sim::trace::{EventId, Record, Trace};
 use dynamo_sim::view::{NodeView, RequestView};
-use dynamo_sim::{EventId, Trace, TraceEvent, View, english};
+use dynamo_sim::{TraceEvent, View, english};
 
 use super::naming::{Naming, Style};
 use super::timeline::Step;
@@ -33,7 +35,7 @@ pub(crate) struct Narrator<'a> {
 }
 
 impl<'a> Narrator<'a> {
-    pub fn new(trace: &'a Trace, id: EventId, names: Names<'a>) -> Self {
+    pub(crate) fn new(trace: &'a Trace, id: EventId, names: Names<'a>) -> Self {
         let (engine, letters) = (EngineKind::Memory, &|_: &Key| Letters::default());
         Narrator {
             trace,

@@ -1,6 +1,7 @@
 //! Why a command does less than its reader expects. No record says so, but the state does.
 
-use dynamo_core::{Change, ClientId, MessageName, NodeId, Timer};
+use dynamo_core::message::MessageName;
+use dynamo_core::{Change, ClientId, NodeId, Timer};
 use dynamo_sim::reach::{Sides, entries, is_running};
 use dynamo_sim::script::{Driven, Workload};
 use dynamo_sim::{Setup, View, english};

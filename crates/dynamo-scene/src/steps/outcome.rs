@@ -5,11 +5,12 @@ mod setbacks;
 mod wording;
 
 use dynamo_check::audit::{Audit, Flag};
+use dynamo_core::clock::{Causality, VectorClock};
 use dynamo_core::versions::Mark;
-use dynamo_core::{Causality, NodeId, Operation, Outcome, RequestId, VectorClock, Versioning};
+use dynamo_core::{NodeId, Operation, Outcome, RequestId, Versioning};
+use dynamo_sim::TraceEvent;
 use dynamo_sim::account::{Account, Unhinted};
-use dynamo_sim::trace::{Access, Ended, Started};
-use dynamo_sim::{EventId, Trace, TraceEvent};
+use dynamo_sim::trace::{Access, Ended, EventId, Started, Trace};
 
 use super::naming::Naming;
 use super::narrator::counted_fallbacks;

@@ -7,8 +7,8 @@ mod hints;
 mod timeouts;
 
 use dynamo_core::{Duration, NodeId, RequestId};
-use dynamo_sim::trace::Record;
-use dynamo_sim::{EventId, Moment, Time, Trace, TraceEvent};
+use dynamo_sim::trace::{EventId, Record, Trace};
+use dynamo_sim::{Moment, Time, TraceEvent};
 
 use super::naming::Naming;
 use super::timeline::{At, Timeline};
@@ -70,7 +70,7 @@ pub(super) struct Passages {
 
 impl Passages {
     /// Reads a record before the mechanisms do.
-    pub fn see(&mut self, line: &Timeline, at: &At<'_>) {
+    pub(crate) fn see(&mut self, line: &Timeline, at: &At<'_>) {
         if let TraceEvent::CommandApplied { .. } = at.record.event {
             // A command has its own caption, and can make that of a passage false.
             let before = Moment::end_of(Time(at.record.moment.time.0.saturating_sub(1)));

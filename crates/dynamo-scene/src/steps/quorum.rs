@@ -1,6 +1,7 @@
 //! The wait for W acknowledgements or R replies. It has a caption, but moves no step.
 
-use dynamo_core::{Endpoint, Fact, Message, RequestId, Subject};
+use dynamo_core::id::Subject;
+use dynamo_core::{Endpoint, Fact, Message, RequestId};
 use dynamo_sim::TraceEvent;
 use dynamo_sim::trace::Access;
 
@@ -18,7 +19,7 @@ pub(super) struct Quorum {
 }
 
 impl Quorum {
-    pub fn see(&mut self, line: &mut Timeline, at: &At<'_>, is_reading: bool) {
+    pub(crate) fn see(&mut self, line: &mut Timeline, at: &At<'_>, is_reading: bool) {
         match (&at.record.event, noted(at.record)) {
             _ if at.is_loaded => {}
             (_, Some((by, Fact::Coordinates { request, replicas, .. }))) => {

@@ -4,7 +4,8 @@
 use dynamo_core::collections::Set;
 use dynamo_core::message::Found;
 use dynamo_core::{Duration, Endpoint, Fact, Key, Message, NodeId, RequestId};
-use dynamo_sim::{EventId, Moment, TraceEvent, english};
+use dynamo_sim::trace::EventId;
+use dynamo_sim::{Moment, TraceEvent, english};
 
 use super::narrator::{Narrator, nodes, noted};
 use super::obstacles::kept_copy;
@@ -53,7 +54,7 @@ fn is_recent(at: &At<'_>, kind: Kind) -> impl Fn(&Step) -> bool {
 
 impl Repairs {
     /// In a busy cluster, trees differ all the time, so repairs are no steps.
-    pub fn see(&mut self, line: &mut Timeline, at: &At<'_>, is_busy: bool) {
+    pub(crate) fn see(&mut self, line: &mut Timeline, at: &At<'_>, is_busy: bool) {
         match &at.record.event {
             TraceEvent::Noted { node, fact: Fact::ExchangeBegun { .. } } => {
                 self.comparing.retain(|(other, _)| other != node);

@@ -4,8 +4,8 @@
 pub(super) mod captions;
 
 use dynamo_core::{Duration, Fact, Message, NodeId, Operation, Outcome, RequestId};
-use dynamo_sim::trace::{Access, Ended, Loss, Started};
-use dynamo_sim::{Command, EventId, Time, TraceEvent};
+use dynamo_sim::trace::{Access, Ended, EventId, Loss, Started};
+use dynamo_sim::{Command, Time, TraceEvent};
 
 use super::narrator::noted;
 use super::subject::{Kind, Subject};
@@ -80,11 +80,11 @@ fn request_of(at: &At<'_>) -> Option<RequestId> {
         }
         _ => return None,
     };
-    if let dynamo_core::Subject::Request(request) = subject { Some(*request) } else { None }
+    if let dynamo_core::id::Subject::Request(request) = subject { Some(*request) } else { None }
 }
 
 impl Requests {
-    pub fn see(&mut self, line: &mut Timeline, at: &At<'_>) {
+    pub(crate) fn see(&mut self, line: &mut Timeline, at: &At<'_>) {
         if let TraceEvent::CommandApplied { command: Command::Operation(it), .. } = &at.record.event
         {
             let mut ended = self.followed.iter().filter(|it| it.phase == Phase::Ended).count();
@@ -140,12 +140,12 @@ impl Requests {
     }
 
     /// Whether so many requests are in flight that replicas differ all the time.
-    pub fn is_batch(&self) -> bool {
+    pub(crate) fn is_batch(&self) -> bool {
         self.followed.iter().filter(|it| it.phase != Phase::Ended).nth(MOST_CONCURRENT).is_some()
     }
 
     /// The latest request that began before a time and has no response, and whether it is a get.
-    pub fn in_flight(&self, now: Time) -> Option<(RequestId, bool)> {
+    pub(crate) fn in_flight(&self, now: Time) -> Option<(RequestId, bool)> {
         let open = self.followed.iter().rfind(|it| it.phase != Phase::Ended && it.start < now);
         open.map(|it| (it.id, it.is_get))
     }

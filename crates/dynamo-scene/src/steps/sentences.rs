@@ -2,9 +2,12 @@
 //! exhaustive, so a new event does not compile without a sentence. Sentences that depend on the run
 //! are in the file of their mechanism.
 
-use dynamo_core::node::sync::ExchangeEnd;
-use dynamo_core::{CoordinatorChoice, Endpoint, Fact, Message, NodeId, Store, Subject};
-use dynamo_sim::{EventId, Time, TraceEvent, View, english};
+use dynamo_core::config::CoordinatorChoice;
+use dynamo_core::fact::ExchangeEnd;
+use dynamo_core::id::Subject;
+use dynamo_core::{Endpoint, Fact, Message, NodeId, Store};
+use dynamo_sim::trace::EventId;
+use dynamo_sim::{Time, TraceEvent, View, english};
 
 use super::narrator::Narrator;
 use super::requests::captions as requests;
@@ -42,7 +45,7 @@ pub fn state(view: &View, overview: Overview<'_>, routing: Option<&str>) -> Opti
 
 impl Narrator<'_> {
     /// The record's sentence, unless it has none or the view contradicts it.
-    pub fn sentence(&self) -> Option<String> {
+    pub(crate) fn sentence(&self) -> Option<String> {
         let (record, names) = (self.trace.get(self.id)?, self.names);
         Some(match &record.event {
             TraceEvent::Noted { node, fact } => decision(self, (*node).into(), fact)?,

@@ -2,8 +2,8 @@
 
 use dynamo_core::{Key, NodeId, RequestId};
 use dynamo_sim::script::Cut;
-use dynamo_sim::trace::Record;
-use dynamo_sim::{Command, EventId, Moment, Trace, TraceEvent};
+use dynamo_sim::trace::{EventId, Record, Trace};
+use dynamo_sim::{Command, Moment, TraceEvent};
 
 use super::subject::{Kind, Subject};
 use crate::phrases::{Names, is_unconfirmed};
@@ -118,7 +118,7 @@ impl Step {
 }
 
 impl Timeline {
-    pub fn begin(&mut self, at: &At<'_>) {
+    pub(crate) fn begin(&mut self, at: &At<'_>) {
         let Record { moment, cause, event } = at.record;
         let command = self.command.filter(|it| it.1.time == moment.time);
         self.overtaken_by = command.filter(|(id, _)| cause.is_some_and(|it| it < *id));
@@ -145,7 +145,7 @@ impl Timeline {
     }
 
     /// Begins a step.
-    pub fn open(&mut self, at: &At<'_>, subject: Subject) -> &mut Step {
+    pub(crate) fn open(&mut self, at: &At<'_>, subject: Subject) -> &mut Step {
         let (nodes, requests, commands) = Default::default();
         self.place(Step {
             id: at.id,
@@ -165,25 +165,25 @@ impl Timeline {
     }
 
     /// The index of the latest step that passes a test.
-    pub fn find(&self, test: &dyn Fn(&Step) -> bool) -> Option<usize> {
+    pub(crate) fn find(&self, test: &dyn Fn(&Step) -> bool) -> Option<usize> {
         let first = self.steps.len().saturating_sub(MOST_SEARCHED);
         Some(first + self.steps[first..].iter().rposition(test)?)
     }
 
     /// Lets a step go on until now.
-    pub fn resume(&mut self, index: usize) -> &mut Step {
+    pub(crate) fn resume(&mut self, index: usize) -> &mut Step {
         let step = self.steps.remove(index);
         self.place(step)
     }
 
     /// Lets the latest step go on until now, if it passes a test.
-    pub fn extend(&mut self, test: &dyn Fn(&Step) -> bool) -> Option<&mut Step> {
+    pub(crate) fn extend(&mut self, test: &dyn Fn(&Step) -> bool) -> Option<&mut Step> {
         let last = self.steps.len().checked_sub(1).filter(|it| test(&self.steps[*it]))?;
         Some(self.resume(last))
     }
 
     /// Lets the step of some kind go on, unless there is none since the last command. Returns whether it is new.
-    pub fn carry_on(&mut self, at: &At<'_>, subject: Subject) -> (&mut Step, bool) {
+    pub(crate) fn carry_on(&mut self, at: &At<'_>, subject: Subject) -> (&mut Step, bool) {
         let kind = subject.kind();
         let index = self.find(&|it| it.kind == kind || !it.commands.is_empty());
         match index.filter(|it| self.steps[*it].kind == kind) {
@@ -193,16 +193,16 @@ impl Timeline {
     }
 
     /// Gives the record a caption, as part of the step that has it as its `record`.
-    pub fn cue(&mut self, at: &At<'_>) {
+    pub(crate) fn cue(&mut self, at: &At<'_>) {
         self.cue_at(at.id, self.now);
     }
 
     /// Gives the record a caption within a step, and leaves that step as it is.
-    pub fn cue_in(&mut self, step: usize, at: &At<'_>) {
+    pub(crate) fn cue_in(&mut self, step: usize, at: &At<'_>) {
         self.insert_cue(self.steps[step].id, at.id, self.now);
     }
 
-    pub fn cue_at(&mut self, record: EventId, moment: Moment) {
+    pub(crate) fn cue_at(&mut self, record: EventId, moment: Moment) {
         let step = self.find(&|it| it.record == record).map_or(record, |it| self.steps[it].id);
         self.insert_cue(step, record, moment);
     }
@@ -215,10 +215,10 @@ impl Timeline {
     }
 
     /// Moves the last cue behind a message that its caption announces, so that it is drawn there.
-    pub fn include_send(&mut self, at: &At<'_>) {
+    pub(crate) fn include_send(&mut self, at: &At<'_>) {
         let Record { moment, cause, event } = at.record;
         if let TraceEvent::MessageSent { name, .. } = event
-            && matches!(name.subject, dynamo_core::Subject::Request(_))
+            && matches!(name.subject, dynamo_core::id::Subject::Request(_))
             && let Some(&Cue { moment: cue, record, .. }) = self.cues.last()
             && cue.time == moment.time
             && (*cause == Some(record) || at.trace.get(record).is_some_and(|it| it.cause == *cause))

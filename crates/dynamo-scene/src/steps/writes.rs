@@ -1,10 +1,10 @@
 //! What became of a write to a replica. Sending one is only an attempt: a sentence that reports a
 //! result needs the record in which a disk has stored it.
 
-use dynamo_core::{
-    Endpoint, Fact, NodeId, Operation, Outcome, RequestId, Slot, Subject, TaskKind, Versions,
-};
-use dynamo_sim::{EventId, Trace, TraceEvent};
+use dynamo_core::id::{Subject, TaskKind};
+use dynamo_core::{Endpoint, Fact, NodeId, Operation, Outcome, RequestId, Slot, Versions};
+use dynamo_sim::TraceEvent;
+use dynamo_sim::trace::{EventId, Trace};
 
 use super::narrator::{MOST_READ, Narrator, noted};
 use super::passages::causes;
@@ -76,13 +76,13 @@ impl<'a> Write<'a> {
     }
 
     /// The node that began the anti-entropy exchange, if the write is part of one.
-    pub fn repairer(&self) -> Option<NodeId> {
+    pub(crate) fn repairer(&self) -> Option<NodeId> {
         let Subject::Task(task) = &self.subject else { return None };
         matches!(task.kind, TaskKind::Repair { .. }).then_some(task.boot.node)
     }
 
     /// Whether its sender no longer owns the key, and wants to delete its copy.
-    pub fn is_cleanup(&self) -> bool {
+    pub(crate) fn is_cleanup(&self) -> bool {
         matches!(&self.subject, Subject::Task(task) if matches!(task.kind, TaskKind::Return { .. }))
     }
 

@@ -1,11 +1,10 @@
 //! The words for the links of an explanation: one sentence each, as a student would say it.
 
-use dynamo_core::{
-    Endpoint, Message, MessageKind, Operation, Outcome, RequestId, Sibling, Versions,
-};
+use dynamo_core::message::MessageKind;
+use dynamo_core::{Endpoint, Message, Operation, Outcome, RequestId, Sibling, Versions};
+use dynamo_sim::TraceEvent;
 use dynamo_sim::explain::{Role, Step};
-use dynamo_sim::trace::{Access, Ended};
-use dynamo_sim::{EventId, TraceEvent};
+use dynamo_sim::trace::{Access, Ended, EventId};
 
 use super::source::Source;
 use super::{Names, instant, key_words, loss};
@@ -205,7 +204,7 @@ fn begun_before(
 fn what(
     source: &Source<'_>,
     names: Names<'_>,
-    kind: dynamo_core::MessageKind,
+    kind: dynamo_core::message::MessageKind,
     message: &Message,
 ) -> String {
     match message.as_write().and_then(|write| holds(source, names, &write.versions)) {

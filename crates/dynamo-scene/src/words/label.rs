@@ -1,7 +1,8 @@
 //! The label of a link to a record.
 
 use dynamo_core::Fact;
-use dynamo_sim::{EventId, Trace, TraceEvent, View};
+use dynamo_sim::trace::{EventId, Trace};
+use dynamo_sim::{TraceEvent, View};
 
 use super::Names;
 use crate::letters::Letters;

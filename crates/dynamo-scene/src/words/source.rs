@@ -1,7 +1,9 @@
 //! What words and diagrams of a run are made from.
 
-use dynamo_core::{EngineKind, Key, NodeId};
-use dynamo_sim::{EventId, Time, Trace, TraceEvent};
+use dynamo_core::storage::EngineKind;
+use dynamo_core::{Key, NodeId};
+use dynamo_sim::trace::{EventId, Trace};
+use dynamo_sim::{Time, TraceEvent};
 
 use super::Names;
 use crate::letters::Letters;

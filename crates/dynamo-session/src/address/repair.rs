@@ -1,7 +1,7 @@
 //! Undoes what chats, mail programs and editors do to a link on the way to its reader.
 
 use dynamo_sim::Script;
-use dynamo_sim::link::Link;
+use dynamo_sim::history::link::Link;
 
 use crate::document::route::{Route, part};
 use crate::session::{Action, Layers, Session};

@@ -13,7 +13,7 @@ const PAUSE: Duration = Duration::millis(3);
 const MOST_KEYS: usize = 1_000;
 
 /// Puts of `k1`, `k2` and so on, one after the other.
-pub struct Batch {
+pub(crate) struct Batch {
     /// The puts, each with its moment.
     pub commands: Vec<(Moment, Command)>,
     /// Their results.
@@ -24,7 +24,7 @@ pub struct Batch {
 
 impl Batch {
     /// How long it takes to give so many puts.
-    pub fn span(count: u16) -> Duration {
+    pub(crate) fn span(count: u16) -> Duration {
         Duration::micros(PAUSE.as_micros() * u64::from(count))
     }
 
@@ -33,7 +33,12 @@ impl Batch {
     /// # Errors
     ///
     /// The run has too many keys.
-    pub fn of(run: &SharedRun, now: Moment, count: u16, own: Option<Key>) -> Result<Batch, String> {
+    pub(crate) fn of(
+        run: &SharedRun,
+        now: Moment,
+        count: u16,
+        own: Option<Key>,
+    ) -> Result<Batch, String> {
         let (view, known, client) = (run.get().view_at(now), &run.index().keys, ClientId(1));
         if known.len() >= MOST_KEYS {
             return Err(format!("This run has {} keys. Add further ones with Put.", known.len()));

@@ -2,9 +2,9 @@
 
 use dynamo_core::{Change, Key, NodeId, Value};
 use dynamo_sim::script::{
-    ContextChoice, FIELDS, OperationCommand, OperationKind, ParseError, Setting, half_width,
+    ContextChoice, FIELDS, OperationCommand, OperationKind, Setting, half_width,
 };
-use dynamo_sim::{Command, Setup, english};
+use dynamo_sim::{Command, ParseError, Setup, english};
 
 /// The errors in the fields of an operation.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -111,7 +111,7 @@ fn keep<T, E: ToString>(result: Result<T, E>, error: &mut Option<String>) -> Opt
 }
 
 /// The text as a sentence: with a capital at the start and a full stop at the end.
-pub fn sentence(text: &str) -> String {
+pub(crate) fn sentence(text: &str) -> String {
     let stop = if text.ends_with('.') { "" } else { "." };
     format!("{}{stop}", english::capitalized(text))
 }
@@ -166,7 +166,7 @@ pub fn setting(name: &str, text: &str, n: u8, members: usize) -> Result<Command,
 pub type SetupError = (&'static str, String);
 
 /// A field of a setup as text.
-pub fn value(setup: &Setup, name: &str) -> String {
+pub(crate) fn value(setup: &Setup, name: &str) -> String {
     FIELDS.iter().find(|it| it.name == name).map(|it| (it.show)(setup)).unwrap_or_default()
 }
 
@@ -197,7 +197,11 @@ pub fn setup(
 }
 
 /// A request keeps its number while it keeps its client, or else gets one that no branch uses.
-pub fn numbered(tree: &dynamo_sim::Tree, command: &Command, old: &Command) -> Command {
+pub(crate) fn numbered(
+    tree: &dynamo_sim::history::Tree,
+    command: &Command,
+    old: &Command,
+) -> Command {
     let mut command = command.clone();
     if let Command::Operation(it) = &mut command {
         let client = it.request.client;

@@ -2,8 +2,8 @@
 
 use dynamo_sim::rate::Rate;
 use dynamo_sim::script::{LinkCommand, MessageFault};
-use dynamo_sim::trace::Loss;
-use dynamo_sim::{Command, EventId, Moment, Run, TraceEvent, hold};
+use dynamo_sim::trace::{EventId, Loss};
+use dynamo_sim::{Command, Moment, Run, TraceEvent, hold};
 
 /// Whether it would make a difference to drop, or else to delay, the message of a record. A delay
 /// can outlast a crash or a partition, and a duplicate has no name of its own.
@@ -22,7 +22,7 @@ pub fn is_changeable(run: &Run, id: EventId, is_dropped: bool) -> bool {
 
 /// The commands that give a fault to the message of a record: now if it is in flight, and otherwise
 /// when it is sent.
-pub fn commands(
+pub(crate) fn commands(
     run: &Run,
     id: EventId,
     now: Moment,

@@ -18,7 +18,7 @@ use crate::trace::shared::SharedRun;
 pub(super) const SLOWDOWN: u16 = 10;
 
 /// Whether a command for a node or for the membership would be accepted and have an effect.
-pub fn is_offered(run: &SharedRun, view: &View, command: &Command) -> bool {
+pub(crate) fn is_offered(run: &SharedRun, view: &View, command: &Command) -> bool {
     let has_effect = match command {
         // These depend on what the disk is doing, which only giving them tells.
         Command::Rot(..) | Command::Misplace(..) | Command::Tear(..) => return true,

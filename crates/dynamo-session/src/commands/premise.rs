@@ -74,7 +74,7 @@ impl Premise {
     }
 
     /// The setting of a variant.
-    pub fn of_variant(variant: Variant, script: &Script) -> Premise {
+    pub(crate) fn of_variant(variant: Variant, script: &Script) -> Premise {
         let names: &[&'static str] = match variant {
             Variant::Sloppy(_) => &["mode"],
             Variant::Handoff(_) => &["hinted-handoff"],

@@ -1,6 +1,6 @@
 //! The commands behind the one-click actions of free play.
 
-pub mod partition;
+pub(crate) mod partition;
 
 use dynamo_core::{
     Change, ClientId, Key, Member, NodeId, RequestId, Strategy, Strictness, Value, Versioning,

@@ -13,7 +13,7 @@ use crate::trace::cluster::is_running;
 
 /// For a put that conflicts, a primary that coordinated none of the writes that its client has not
 /// seen. Two concurrent writes through one coordinator need dots, while others have plain clocks.
-pub fn other_coordinator(view: &View, request: &OperationCommand) -> Option<NodeId> {
+pub(crate) fn other_coordinator(view: &View, request: &OperationCommand) -> Option<NodeId> {
     let OperationCommand { key, kind: OperationKind::Put { .. }, .. } = request else {
         return None;
     };
@@ -31,7 +31,7 @@ pub fn other_coordinator(view: &View, request: &OperationCommand) -> Option<Node
 
 /// If a partition has put clients on its sides, the command that puts a new client on one, too: that
 /// of the node it asks, or else that of the corner where it is drawn.
-pub fn confine(view: &View, client: ClientId, via: Option<NodeId>) -> Option<Command> {
+pub(crate) fn confine(view: &View, client: ClientId, via: Option<NodeId>) -> Option<Command> {
     let (known, nodes) = (clients(view), || view.nodes.keys().copied());
     // A held link is no partition, so it confines nobody.
     let is_apart = |end: Endpoint, node: NodeId| are_partitioned(&view.links, end, node.into());

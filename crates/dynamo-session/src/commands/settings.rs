@@ -2,7 +2,7 @@
 
 use dynamo_core::{Change, Strategy};
 use dynamo_sim::script::{SettingGroup, SettingSpec};
-use dynamo_sim::settings::Settings;
+use dynamo_sim::view::Settings;
 use dynamo_sim::{Command, Setup, View};
 
 use super::forms::{self, SetupError};

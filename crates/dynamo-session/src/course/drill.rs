@@ -34,7 +34,7 @@ pub fn of(lessons: &[&str]) -> Option<Set> {
 /// The problems that were worked on last, if they are half done, and the step of the first open one.
 /// `stored` has the ID and the results of each lesson, the latest first. With `wanted`, only that
 /// set counts.
-pub fn unfinished<'a>(
+pub(crate) fn unfinished<'a>(
     wanted: Option<Set>,
     stored: impl IntoIterator<Item = (&'a str, &'a str)>,
 ) -> Option<(Study, usize)> {

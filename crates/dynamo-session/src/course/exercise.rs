@@ -8,7 +8,7 @@ use crate::trace::shared::SharedRun;
 use crate::trace::stops;
 
 /// A step of a lesson that has a goal.
-pub struct Exercise<'a> {
+pub(crate) struct Exercise<'a> {
     step: &'a Step,
     /// What the student has to achieve.
     pub goal: &'a Goal,
@@ -18,7 +18,7 @@ pub struct Exercise<'a> {
 
 impl<'a> Exercise<'a> {
     /// The step with this index, if it is an exercise.
-    pub fn at(study: &'a Study, index: usize) -> Option<Self> {
+    pub(crate) fn at(study: &'a Study, index: usize) -> Option<Self> {
         let step = study.lesson.steps.get(index)?;
         let Act::Goal(goal) = &step.act else { return None };
         Some(Exercise { step, goal, start: study.begins(index) })
@@ -26,7 +26,7 @@ impl<'a> Exercise<'a> {
 
     /// Whether a command now could not count: it is before the start, or the student has only
     /// `watched` this script and the opportunity has passed.
-    pub fn is_out_of_time(&self, now: Moment, watched: Option<&Script>) -> bool {
+    pub(crate) fn is_out_of_time(&self, now: Moment, watched: Option<&Script>) -> bool {
         let has_passed = |script| {
             !self.step.is_solvable_at(script, now.time)
                 && self.step.is_solvable_at(script, self.start.time)
@@ -35,7 +35,7 @@ impl<'a> Exercise<'a> {
     }
 
     /// Where playback stops if waiting completes the attempt. Simulates as far as needed.
-    pub fn completion(&self, run: &mut SharedRun, now: Moment) -> Option<Moment> {
+    pub(crate) fn completion(&self, run: &mut SharedRun, now: Moment) -> Option<Moment> {
         let end = self.step.deadline(&run.get(), now.time);
         *run = run.clone().known_to(end.time);
         let reached = self.step.goal_reached_with(&run.get(), end, Some(&run.audit()))?;
@@ -43,7 +43,7 @@ impl<'a> Exercise<'a> {
     }
 
     /// The moment of the result in a run that has the solution, whose last command is at `last`.
-    pub fn end_of_solution(&self, run: &SharedRun, last: Moment) -> Moment {
+    pub(crate) fn end_of_solution(&self, run: &SharedRun, last: Moment) -> Moment {
         let reached = self.step.goal_reached(&run.get(), Moment::end_of(run.horizon()));
         let reached = reached.unwrap_or(last);
         // The next step continues from the author's own end.
@@ -52,7 +52,7 @@ impl<'a> Exercise<'a> {
 }
 
 /// A command of a solution. If the script has its request's number already, it gets the next one.
-pub fn renumbered(mut command: Command, script: &Script) -> Command {
+pub(crate) fn renumbered(mut command: Command, script: &Script) -> Command {
     if let Command::Operation(operation) = &mut command
         && script.lines.iter().any(|it| it.command.request() == Some(operation.request))
     {
@@ -62,7 +62,7 @@ pub fn renumbered(mut command: Command, script: &Script) -> Command {
 }
 
 /// Whether the `next` step's script adds a solution to the `given` one that is not the student's.
-pub fn replaces_attempt(next: &Script, given: &Script, attempt: &Script) -> bool {
+pub(crate) fn replaces_attempt(next: &Script, given: &Script, attempt: &Script) -> bool {
     next.lines.len() > given.lines.len()
         && attempt.lines.iter().zip(&next.lines).any(|(own, line)| own.command != line.command)
 }

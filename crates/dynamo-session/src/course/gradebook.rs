@@ -26,19 +26,19 @@ impl Gradebook {
     }
 
     /// Whether the open step or review question is graded, and has no result yet.
-    pub fn is_task_open(&self, study: &Study) -> bool {
+    pub(crate) fn is_task_open(&self, study: &Study) -> bool {
         let number =
             if study.is_at_review() { Task::of_question(study.question) } else { study.step + 1 };
         study.tasks.iter().any(|it| it.number == number) && !self.of(study).is_graded(number)
     }
 
     /// Whether that task is an exercise.
-    pub fn is_exercise_open(&self, study: &Study) -> bool {
+    pub(crate) fn is_exercise_open(&self, study: &Study) -> bool {
         study.is_at_exercise() && self.is_task_open(study)
     }
 
     /// Whether it is a practice problem.
-    pub fn is_problem_open(&self, study: &Study) -> bool {
+    pub(crate) fn is_problem_open(&self, study: &Study) -> bool {
         study.problem().is_some() && self.is_task_open(study)
     }
 

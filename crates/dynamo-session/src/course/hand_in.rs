@@ -30,7 +30,7 @@ fn short_hash(text: &str) -> String {
 }
 
 /// A student's work on a lesson or a practice set.
-pub struct HandIn<'a> {
+pub(crate) struct HandIn<'a> {
     /// The student's name.
     pub name: &'a str,
     /// The name with which this work was first handed in, if it has been.
@@ -51,7 +51,7 @@ pub struct HandIn<'a> {
 
 impl HandIn<'_> {
     /// The whole text: a paragraph for the student and the score, and one for each task.
-    pub fn text(&self) -> String {
+    pub(crate) fn text(&self) -> String {
         let mut paragraphs = vec![self.head()];
         paragraphs.extend(self.study.tasks.iter().map(|task| self.task(task)));
         paragraphs.push(vec![SELF_REPORTED.into()]);

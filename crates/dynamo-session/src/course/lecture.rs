@@ -30,7 +30,7 @@ pub enum Presenter {
 
 impl Presenter {
     /// Whether the answers of open tasks are withheld from them.
-    pub fn may_be_graded(self) -> bool {
+    pub(crate) fn may_be_graded(self) -> bool {
         matches!(self, Presenter::Guest | Presenter::Student)
     }
 }
@@ -94,7 +94,7 @@ impl Deck<'_> {
     }
 
     /// The end of the solution's step that plays now or next.
-    pub fn next_stop(&self) -> Option<Moment> {
+    pub(crate) fn next_stop(&self) -> Option<Moment> {
         self.solution.iter().copied().find(|stop| *stop > self.now)
     }
 
@@ -119,7 +119,7 @@ impl Deck<'_> {
     }
 
     /// Whether the presenter may see more of the slide.
-    pub fn can_reveal(&self) -> bool {
+    pub(crate) fn can_reveal(&self) -> bool {
         self.has_more_to_show() && !self.is_withheld()
     }
 
@@ -147,7 +147,7 @@ impl Deck<'_> {
 
     /// The step that opens in place of this one. Beyond an open exercise, a student can see only
     /// the review questions.
-    pub fn permitted(&self, step: usize) -> usize {
+    pub(crate) fn permitted(&self, step: usize) -> usize {
         let is_review = step >= self.study.lesson.steps.len();
         match self.withheld_exercise() {
             Some(exercise) if !is_review => step.min(exercise),
@@ -156,7 +156,7 @@ impl Deck<'_> {
     }
 
     /// The step of the first exercise whose solution is withheld. Later steps continue from that.
-    pub fn withheld_exercise(&self) -> Option<usize> {
+    pub(crate) fn withheld_exercise(&self) -> Option<usize> {
         if !self.presenter.may_be_graded() {
             return None;
         }
@@ -180,12 +180,12 @@ impl Deck<'_> {
 }
 
 /// The slide of a step. The score at the end of a lesson has none.
-pub fn position(study: &Study, step: usize) -> Position {
+pub(crate) fn position(study: &Study, step: usize) -> Position {
     (step.min(last(study).0), 0)
 }
 
 /// Where the clicker stops in a run that has the solution of an exercise, up to its `end`.
-pub fn solution_stops(run: &SharedRun, goal: &Goal, end: Moment) -> Vec<Moment> {
+pub(crate) fn solution_stops(run: &SharedRun, goal: &Goal, end: Moment) -> Vec<Moment> {
     let first = goal.solution.iter().find_map(order::timed).map_or(end, |(at, _)| at);
     let steps = run.index().steps.all().iter().filter(|step| step.start >= first);
     let mut all: Vec<_> =
@@ -196,7 +196,7 @@ pub fn solution_stops(run: &SharedRun, goal: &Goal, end: Moment) -> Vec<Moment> 
 }
 
 /// The script of a slide's copy: what has happened up to a moment, without any of the author's texts.
-pub fn script_until(shared: &SharedRun, now: Moment) -> Script {
+pub(crate) fn script_until(shared: &SharedRun, now: Moment) -> Script {
     let run = shared.get();
     let begun = shared.index().steps.all().iter().filter(|step| step.start <= now);
     let fired: Vec<usize> = begun.flat_map(|step| lines(run.trace(), step)).collect();
@@ -215,7 +215,7 @@ fn last(study: &Study) -> Position {
 }
 
 /// The step at which a reader goes on after presenting this one, unless they are there already.
-pub fn continuation(own: &Study, presented: usize) -> Option<usize> {
+pub(crate) fn continuation(own: &Study, presented: usize) -> Option<usize> {
     // Reaching the end would complete the lesson.
     let step = presented.min(own.lesson.steps.len() - 1);
     (own.step != presented && own.step != step).then_some(step)

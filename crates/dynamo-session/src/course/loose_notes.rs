@@ -69,7 +69,7 @@ impl LooseNote {
 }
 
 /// The notes of a run's automatic steps, while its lines are being rearranged.
-pub struct Lifted<'a> {
+pub(crate) struct Lifted<'a> {
     old: &'a SharedRun,
     notes: Vec<(Option<&'a Step>, LooseNote)>,
 }
@@ -86,7 +86,7 @@ fn similar<'a>(run: &'a SharedRun, step: &Step) -> Vec<&'a Step> {
 
 impl<'a> Lifted<'a> {
     /// The script with marks in place of the notes, and the notes.
-    pub fn off(old: &'a SharedRun) -> (Script, Self) {
+    pub(crate) fn off(old: &'a SharedRun) -> (Script, Self) {
         let (run, steps) = (old.get(), old.index().steps.all());
         let (mut script, mut notes) = (run.script().clone(), Vec::new());
         for step in automatic(old) {
@@ -107,7 +107,7 @@ impl<'a> Lifted<'a> {
     }
 
     /// The script of the changed run with the notes, and a notice if any has lost its step.
-    pub fn put_back(self, new: &SharedRun) -> (Script, Option<String>) {
+    pub(crate) fn put_back(self, new: &SharedRun) -> (Script, Option<String>) {
         let (run, all) = (new.get(), new.index().steps.all());
         let mut script = run.script().clone();
         let mut taken = Vec::new();

@@ -1,7 +1,7 @@
 //! What a student has done in an exercise, up to the moment at which it got its result.
 
-use dynamo_sim::Bookmark;
-use dynamo_sim::link::Link;
+use dynamo_sim::history::Bookmark;
+use dynamo_sim::history::link::Link;
 use dynamo_sim::script::Line;
 use serde::{Deserialize, Serialize};
 

@@ -8,7 +8,7 @@ use crate::trace::shared::SharedRun;
 use crate::trace::{rerouted, stops};
 
 /// The first reason not to open a lesson. An event that the earlier rule may have produced is none.
-pub fn obstacle(lesson: &Lesson) -> Option<Problem> {
+pub(crate) fn obstacle(lesson: &Lesson) -> Option<Problem> {
     let first = dynamo_lessons::obstacles(lesson).into_iter().next()?;
     if rerouted::first(&Run::new(lesson.script.clone())).is_none() {
         return Some(first);
@@ -55,7 +55,7 @@ pub fn of_markdown(text: &str) -> Option<String> {
 
 /// The same for a list of steps that differs from its recording. Its file has no end times, so only
 /// the first changed step is known.
-pub fn of_steps(run: &SharedRun) -> Option<String> {
+pub(crate) fn of_steps(run: &SharedRun) -> Option<String> {
     let first = run.index().steps.over(divergence(&run.get())?) + 1;
     Some(notice(&format!("From step {first} on, the run no longer matches the saved one")))
 }

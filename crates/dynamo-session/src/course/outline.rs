@@ -17,8 +17,6 @@ use dynamo_sim::{Moment, Script};
 use crate::selection::look::Look;
 use crate::trace::shared::SharedRun;
 use crate::trace::stops;
-pub use check::Review;
-pub use goal::{Checklist, Entry};
 use graded::GradedQuestion;
 pub use question::{Choice, Question, Role};
 
@@ -66,7 +64,7 @@ impl Outline {
     }
 
     /// The script of the run, with the notes in which this outline differs from the `old` one.
-    pub fn annotated(&self, old: &Outline, shared: &SharedRun) -> Script {
+    pub(crate) fn annotated(&self, old: &Outline, shared: &SharedRun) -> Script {
         let (run, steps) = (shared.get(), shared.index().steps.all());
         let mut script = run.script().clone();
         for ((new, old), step) in self.items.iter().zip(&old.items).zip(steps) {
@@ -86,7 +84,7 @@ impl Outline {
     }
 
     /// Markdown omits the texts that a question's role does not use, so it cannot have changed them.
-    pub fn keep_unused(&mut self, old: &Outline) {
+    pub(crate) fn keep_unused(&mut self, old: &Outline) {
         for (new, old) in self.items.iter_mut().zip(&old.items) {
             let (new, old) = (&mut new.question, old.question.clone());
             let roles = [new.role, old.role];
@@ -159,7 +157,7 @@ pub fn one_line(text: &str) -> String {
 }
 
 /// The comments at the top of a script.
-pub fn about(title: &str, description: &str) -> Vec<String> {
+pub(crate) fn about(title: &str, description: &str) -> Vec<String> {
     let comment = |text| format!("# {}", one_line(text)).trim_end().to_string();
     let mut all = vec![comment(title), comment(description)];
     while all.pop_if(|it| it == "#").is_some() {}

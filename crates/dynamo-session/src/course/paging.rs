@@ -10,7 +10,7 @@ use crate::trace::order::Way;
 
 /// What a press does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Turn {
+pub(crate) struct Turn {
     /// The step to open, unless the open one stays.
     pub step: Option<usize>,
     /// What is then shown of it.
@@ -42,7 +42,7 @@ fn play_next(study: &Study) -> Turn {
 }
 
 /// The button Next opens a step at its text. An interlude has none, and so plays at once.
-pub fn next_button(study: &Study) -> Turn {
+pub(crate) fn next_button(study: &Study) -> Turn {
     let step = study.pages.step_after(study.step);
     let is_interlude = study.pages.interlude(step).is_some();
     Turn { step: Some(step), phase: if is_interlude { Phase::Playing } else { Phase::Start } }
@@ -50,7 +50,7 @@ pub fn next_button(study: &Study) -> Turn {
 
 /// In an interlude, the step to switch to, if any: the one under the playhead, or the next written
 /// one once playback has reached the end.
-pub fn follow(study: &Study, now: Moment, was_playing: bool) -> Option<usize> {
+pub(crate) fn follow(study: &Study, now: Moment, was_playing: bool) -> Option<usize> {
     let interlude = study.pages.interlude(study.step)?;
     let last = interlude.end - 1;
     let step = if was_playing && now >= study.ends(last) {
@@ -67,7 +67,7 @@ pub fn follow(study: &Study, now: Moment, was_playing: bool) -> Option<usize> {
 
 /// Play goes to the end of the step, and then on to the next one. It is an ordinary Play in an
 /// exercise, or if the playhead is past the step.
-pub fn play(study: &Study, now: Moment) -> Option<Turn> {
+pub(crate) fn play(study: &Study, now: Moment) -> Option<Turn> {
     match (&study.lesson.steps.get(study.step)?.act, now.cmp(&study.rest())) {
         (Act::Until(_), Ordering::Less) => Some(Turn { step: None, phase: Phase::Playing }),
         (Act::Until(_) | Act::Read, Ordering::Equal) => Some(play_next(study)),
@@ -77,7 +77,7 @@ pub fn play(study: &Study, now: Moment) -> Option<Turn> {
 
 /// PageDown plays the step, and then turns to the next. It leaves an exercise unsolved, because showing a
 /// solution would cost their points.
-pub fn page(study: &Study, way: Way, now: Moment, is_playing: bool) -> Turn {
+pub(crate) fn page(study: &Study, way: Way, now: Moment, is_playing: bool) -> Turn {
     match way {
         Way::Back => {
             let before = study.pages.previous(study.step).unwrap_or(0);

@@ -35,7 +35,7 @@ pub(crate) struct Outcome {
 
 impl Outcome {
     /// Whether both have the same question and different results.
-    pub fn contradicts(self, other: Outcome) -> bool {
+    pub(crate) fn contradicts(self, other: Outcome) -> bool {
         self.question == other.question && self.result != other.result
     }
 }

@@ -100,7 +100,7 @@ impl Slide {
 }
 
 /// What a step asks for, if anything.
-pub fn kind(step: &Step) -> Option<&'static str> {
+pub(crate) fn kind(step: &Step) -> Option<&'static str> {
     match step.act {
         Act::Goal(_) => Some("Exercise"),
         _ => (!step.prediction.is_empty()).then_some("Question"),

@@ -7,8 +7,10 @@ use std::rc::Rc;
 use dynamo_core::{Key, wire};
 use dynamo_lessons::practice::Problem;
 use dynamo_lessons::{Act, Block, Event, Inline, Lesson, Step, Target, plain};
+use dynamo_sim::history::Place;
 use dynamo_sim::script::Line;
-use dynamo_sim::{Command, EventId, Moment, Place, Script, Setup, Time, english};
+use dynamo_sim::trace::EventId;
+use dynamo_sim::{Command, Moment, Script, Setup, Time, english};
 
 use crate::course::pages::Pages;
 use crate::course::prose::prose;

@@ -45,12 +45,12 @@ impl Task {
     }
 
     /// The index of the step that has this exercise or problem.
-    pub fn step_index(&self) -> usize {
+    pub(crate) fn step_index(&self) -> usize {
         self.number - 1
     }
 
     /// The index of this review question.
-    pub fn question_index(&self) -> usize {
+    pub(crate) fn question_index(&self) -> usize {
         self.number - Task::of_question(0)
     }
 
@@ -124,7 +124,7 @@ impl Practice {
     }
 
     /// Generates the problems, of which some have another seed.
-    pub fn mixed(set: Set, seed: u32, seeds: Map<usize, u32>, salt: Option<u32>) -> Self {
+    pub(crate) fn mixed(set: Set, seed: u32, seeds: Map<usize, u32>, salt: Option<u32>) -> Self {
         let problems = (1..).zip(set.entries()).map(|(task, (kind, index))| {
             (kind, kind.problem(*seeds.get(&task).unwrap_or(&seed), index))
         });

@@ -1,7 +1,8 @@
 //! What is open. `session/activity.rs` moves through it, and `route.rs` gives it an address.
 
 use dynamo_scene::steps::notes::Note;
-use dynamo_sim::{Saved, Script, Tree};
+use dynamo_sim::Script;
+use dynamo_sim::history::{Saved, Tree};
 
 use crate::course::study::Study;
 use crate::selection::look::Look;
@@ -37,7 +38,7 @@ impl Activity {
 
     /// Released files name their chapter or example only by its title. If the user gives such a
     /// title to another run, it is written with `##`, and then decides nothing.
-    pub fn mark_title(&self, script: &mut Script) {
+    pub(crate) fn mark_title(&self, script: &mut Script) {
         let is_other =
             |it: Famous| script.title() == Some(it.title()) && self.example() != Some(it);
         let is_taken = famous::of(script).is_some_and(is_other)

@@ -1,8 +1,9 @@
 //! Keeps an inserted step inside its branch. Students' results are stored under a hash of the
 //! original's text, so not even its times may move.
 
+use dynamo_sim::history::{BranchError, Place, Saved, Tree};
 use dynamo_sim::script::Line;
-use dynamo_sim::{BranchError, Command, Moment, Place, Saved, Script, Tree};
+use dynamo_sim::{Command, Moment, Script};
 
 use super::{Document, Edit};
 use crate::trace::order;

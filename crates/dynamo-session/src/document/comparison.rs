@@ -1,7 +1,8 @@
 //! The second run of a comparison: another branch, or the same one under another setting.
 
 use dynamo_lab::health::variant::Variant;
-use dynamo_sim::{Command, Moment, Place, Tree};
+use dynamo_sim::history::{Place, Tree};
+use dynamo_sim::{Command, Moment};
 
 use crate::trace::shared::SharedRun;
 

@@ -6,8 +6,9 @@ use std::rc::Rc;
 use dynamo_core::{Change, Duration, Ring, Strategy};
 use dynamo_lab::health::variant::Variant;
 use dynamo_scene::steps::notes::Note;
+use dynamo_sim::history::{BranchError, Place, Tree};
 use dynamo_sim::script::{Line, Trigger};
-use dynamo_sim::{BranchError, Command, Moment, Place, Script, Time, Tree};
+use dynamo_sim::{Command, Moment, Script, Time};
 
 use super::comparison::Comparison;
 use super::{Contents, Document, branching, simulate};
@@ -165,7 +166,7 @@ impl Document {
     }
 
     /// The change that notes a mode and a view on the step that has just begun, if it needs one.
-    pub fn noting(&self, look: Look, now: Moment) -> Option<Edit> {
+    pub(crate) fn noting(&self, look: Look, now: Moment) -> Option<Edit> {
         if self.is_lesson() || (look.mode, look.view) == (self.activity.base_look().mode, None) {
             return None;
         }
@@ -215,7 +216,7 @@ impl Document {
     }
 
     /// The index of the last line that gives a command at a moment.
-    pub fn line_of(&self, at: Moment, command: &Command) -> Option<usize> {
+    pub(crate) fn line_of(&self, at: Moment, command: &Command) -> Option<usize> {
         let is_it = |line: &Line| line.trigger == Trigger::At(at) && line.command == *command;
         self.run.get().script().lines.iter().rposition(is_it)
     }

@@ -1,8 +1,9 @@
 //! A document as a file or a link, and the script of a new one.
 
-use dynamo_sim::link::Link;
-use dynamo_sim::recorded::Recorded;
-use dynamo_sim::{Bookmark, Saved, Script, Setup, Time, Tree};
+use dynamo_sim::history::link::Link;
+use dynamo_sim::history::recorded::Recorded;
+use dynamo_sim::history::{Bookmark, Saved, Tree};
+use dynamo_sim::{Script, Setup, Time};
 
 use super::Document;
 use crate::selection::Mode;
@@ -14,17 +15,17 @@ use crate::trace::shared::SharedRun;
 const FRESH_RUN: Time = Time(10_000_000);
 
 /// A run without commands.
-pub fn fresh(setup: Setup) -> Saved {
+pub(crate) fn fresh(setup: Setup) -> Saved {
     extensible(Script { until: Some(FRESH_RUN), ..Script::new(setup) })
 }
 
 /// A run to which later commands are added, instead of making branches.
-pub fn extensible(script: Script) -> Saved {
+pub(crate) fn extensible(script: Script) -> Saved {
     Saved { tree: Tree::begin(script.clone()), ..script.into() }
 }
 
 /// The mode in which a script opens.
-pub fn default_mode(script: &Script, has_key: bool) -> Mode {
+pub(crate) fn default_mode(script: &Script, has_key: bool) -> Mode {
     famous::of(script)
         .and_then(|it| it.staging)
         .map_or(plain_mode(script, has_key), |it| it.look.mode)
@@ -32,7 +33,7 @@ pub fn default_mode(script: &Script, has_key: bool) -> Mode {
 
 impl Document {
     /// The script with its branches. It does not hash the trace, so it is cheap.
-    pub fn unrecorded(&self, bookmark: Bookmark) -> Saved {
+    pub(crate) fn unrecorded(&self, bookmark: Bookmark) -> Saved {
         let tree = Tree::clone(&self.tree);
         Saved { tree, shown: self.place, bookmark: Some(bookmark), recorded: None }
     }

@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use dynamo_sim::{Bookmark, Saved};
+use dynamo_sim::history::{Bookmark, Saved};
 
 use super::player::Position;
 use super::{Handle, Shelved};
@@ -20,7 +20,7 @@ const MOST_SHELVED: usize = 100;
 
 /// A state that can be returned to. It has no run, so it is small.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Snapshot {
+pub(crate) struct Snapshot {
     pub document: Shelved,
     pub position: Position,
     pub selection: Rc<Selection>,
@@ -31,12 +31,12 @@ pub struct Snapshot {
 }
 
 impl Snapshot {
-    pub fn handle(&self) -> Handle {
+    pub(crate) fn handle(&self) -> Handle {
         self.document.identity.handle
     }
 
     /// A stored run, which is not simulated until it is restored.
-    pub fn of(saved: Saved, opened: u32) -> Self {
+    pub(crate) fn of(saved: Saved, opened: u32) -> Self {
         let Bookmark { moment, key, .. } = saved.bookmark.unwrap_or_default();
         let script = saved.tree.script(saved.shown);
         let mode = plain_mode(&script, key.is_some());
@@ -56,20 +56,20 @@ impl Eq for Snapshot {}
 
 /// The stacks of Undo and Redo.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct History {
+pub(crate) struct History {
     undo: Vec<Rc<Snapshot>>,
     redo: Vec<Rc<Snapshot>>,
 }
 
 impl History {
     /// The state that Undo or Redo leads to.
-    pub fn nearest(&self, way: Way) -> Option<&Snapshot> {
+    pub(crate) fn nearest(&self, way: Way) -> Option<&Snapshot> {
         let stack = if way == Way::Back { &self.undo } else { &self.redo };
         stack.last().map(Rc::as_ref)
     }
 
     /// Records the state before a change.
-    pub fn record(&mut self, mut snapshot: Snapshot) {
+    pub(crate) fn record(&mut self, mut snapshot: Snapshot) {
         // Otherwise undo would continue a compound action that was interrupted.
         snapshot.position.take_stages();
         self.redo.clear();
@@ -80,19 +80,19 @@ impl History {
     }
 
     /// Names the change that was recorded last.
-    pub fn name_last(&mut self, action: &'static str) {
+    pub(crate) fn name_last(&mut self, action: &'static str) {
         if let Some(snapshot) = self.undo.last_mut() {
             Rc::make_mut(snapshot).action = Some(action);
         }
     }
 
     /// The name of the nearest change in this direction, if it has one.
-    pub fn action(&self, way: Way) -> Option<String> {
+    pub(crate) fn action(&self, way: Way) -> Option<String> {
         self.nearest(way)?.action.map(String::from)
     }
 
     /// Trades the current state for the nearest one in this direction.
-    pub fn travel(&mut self, way: Way, current: Snapshot) -> Option<Rc<Snapshot>> {
+    pub(crate) fn travel(&mut self, way: Way, current: Snapshot) -> Option<Rc<Snapshot>> {
         let History { undo, redo } = self;
         let (from, to) = if way == Way::Back { (undo, redo) } else { (redo, undo) };
         let snapshot = from.pop()?;
@@ -103,7 +103,7 @@ impl History {
 
 /// The ways back to earlier states. It survives everything, except that a lecture leaves no trace.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Trail {
+pub(crate) struct Trail {
     pub history: Rc<History>,
     /// The documents that were open, each as it was left. Free play, the tour, a trial and the
     /// browser's history hold only a handle, so none of them can bring back an older state.
@@ -115,12 +115,12 @@ pub struct Trail {
 }
 
 impl Trail {
-    pub fn shelved(&self, handle: Handle) -> Option<Rc<Snapshot>> {
+    pub(crate) fn shelved(&self, handle: Handle) -> Option<Rc<Snapshot>> {
         self.shelf.iter().find(|snapshot| snapshot.handle() == handle).cloned()
     }
 
     /// Replaces the state of a document, and forgets the oldest ones except free play and the tour.
-    pub fn shelve(&mut self, snapshot: Snapshot) {
+    pub(crate) fn shelve(&mut self, snapshot: Snapshot) {
         let shelf = Rc::make_mut(&mut self.shelf);
         let mut ages = (0..shelf.len()).rev();
         shelf.retain(|old| {
@@ -131,7 +131,7 @@ impl Trail {
         shelf.push(Rc::new(snapshot));
     }
 
-    pub fn forget(&mut self, handle: Handle) {
+    pub(crate) fn forget(&mut self, handle: Handle) {
         Rc::make_mut(&mut self.shelf).retain(|snapshot| snapshot.handle() != handle);
         self.tour.take_if(|tour| *tour == handle);
     }

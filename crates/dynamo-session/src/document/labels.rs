@@ -6,9 +6,10 @@ use std::rc::Rc;
 use dynamo_core::{Key, RequestId};
 use dynamo_scene::letters::{letter, parse_label};
 use dynamo_scene::steps::notes::Note;
+use dynamo_sim::history::{Place, Tree};
 use dynamo_sim::script::OperationKind;
 use dynamo_sim::view::Labels;
-use dynamo_sim::{Command, Place, Script, Tree};
+use dynamo_sim::{Command, Script};
 use itertools::Itertools;
 
 use super::Document;
@@ -54,7 +55,7 @@ fn label(script: &Script, value: &str) -> Option<(char, u32)> {
 
 impl Labelling {
     /// That of a run which is being opened.
-    pub fn of(tree: &Tree, place: Place, activity: &Activity) -> Self {
+    pub(crate) fn of(tree: &Tree, place: Place, activity: &Activity) -> Self {
         if matches!(
             activity,
             Activity::Lesson(_) | Activity::Sandbox(_) | Activity::Chapter(_, None)
@@ -72,7 +73,7 @@ impl Labelling {
     }
 
     /// The stored form: a JSON array of each key with its highest label.
-    pub fn text(&self) -> String {
+    pub(crate) fn text(&self) -> String {
         let mut pairs = Vec::new();
         for Series { key, highest: (prefix, number) } in &self.0 {
             pairs.push((key.as_str(), format!("{prefix}{number}")));
@@ -81,7 +82,7 @@ impl Labelling {
     }
 
     /// Reads that form.
-    pub fn parse(text: &str) -> Option<Labelling> {
+    pub(crate) fn parse(text: &str) -> Option<Labelling> {
         let pairs: Vec<(String, String)> = serde_json::from_str(text).ok()?;
         let mut all = Vec::new();
         for (key, label) in pairs {

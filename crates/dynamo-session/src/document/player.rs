@@ -23,7 +23,8 @@ use crate::trace::stops::Stop;
 use captions::Reading;
 use schedule::{Click, Topic};
 use scheduled::Progress;
-pub use speed::{Rate, STILL_FRAME, Speed};
+use speed::Rate;
+pub use speed::{STILL_FRAME, Speed};
 pub(crate) use watched::Watched;
 
 /// The only part of the state that changes with every frame.
@@ -56,7 +57,7 @@ impl From<Moment> for Position {
 
 impl Position {
     /// Removes the stages that have not begun.
-    pub fn take_stages(&mut self) -> Stages {
+    pub(crate) fn take_stages(&mut self) -> Stages {
         match &mut self.transport {
             Transport::Playing(Some(course)) | Transport::Paused(Some(course)) => {
                 take(&mut course.queue)
@@ -97,7 +98,7 @@ struct Course {
 }
 
 /// The later stages of a compound action. Each starts once the previous one has had all its effects.
-pub type Stages = VecDeque<Vec<Command>>;
+pub(crate) type Stages = VecDeque<Vec<Command>>;
 
 impl Player {
     pub(crate) fn at(position: Position) -> Self {

@@ -1,6 +1,7 @@
 //! Where the reader of a lesson stands: what is over, what is still asked, and whose run is shown.
 
-use dynamo_sim::{Moment, Place};
+use dynamo_sim::Moment;
+use dynamo_sim::history::Place;
 
 use super::Document;
 use crate::course::gradebook::Gradebook;
@@ -50,7 +51,7 @@ impl Reading<'_> {
     }
 
     /// Whether the lesson is at an exercise without a result. Later steps may show its solution.
-    pub fn is_before_solution(self) -> bool {
+    pub(crate) fn is_before_solution(self) -> bool {
         self.document.followed_lesson().is_some_and(|study| self.grades.is_exercise_open(study))
     }
 

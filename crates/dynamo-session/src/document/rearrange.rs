@@ -1,8 +1,9 @@
 //! Changes, deletes and moves steps. The later steps keep their order, notes and branches.
 
 use dynamo_scene::steps::{Step, lines};
+use dynamo_sim::history::{Place, Tree};
 use dynamo_sim::script::Line;
-use dynamo_sim::{Command, Moment, Place, Script, Tree};
+use dynamo_sim::{Command, Moment, Script};
 use itertools::Itertools;
 
 use super::revision::BRANCHES_STAY;
@@ -15,7 +16,7 @@ use crate::trace::shared::SharedRun;
 
 /// A document after a change of its steps.
 #[derive(Debug)]
-pub struct Rearranged {
+pub(crate) struct Rearranged {
     /// The result.
     pub document: Document,
     /// Whether it has lost its other branches, and so must not replace the old document.

@@ -16,7 +16,7 @@ pub(crate) struct Reminders(Rc<Vec<(Handle, Outcome)>>);
 
 impl Reminders {
     /// The predictions whose answers the author has yet to check.
-    pub fn unchecked(&self, document: &Document) -> Vec<Predicted> {
+    pub(crate) fn unchecked(&self, document: &Document) -> Vec<Predicted> {
         // Finding the predictions copies the run, and most documents have no reminder.
         if self.noted(document).next().is_none() {
             return Vec::new();
@@ -27,7 +27,7 @@ impl Reminders {
     }
 
     /// Notes the results that an edit has changed, and returns whether there are any.
-    pub fn follow_edit(&mut self, old: &Document, new: &Document) -> bool {
+    pub(crate) fn follow_edit(&mut self, old: &Document, new: &Document) -> bool {
         let is_edit = new.identity.is_work
             && new.identity.handle == old.identity.handle
             && !new.run.is_same_run(&old.run)
@@ -73,25 +73,25 @@ impl Reminders {
     }
 
     /// Forgets the result for a question, whose answer the author has checked.
-    pub fn forget(&mut self, document: &Document, question: u64) {
+    pub(crate) fn forget(&mut self, document: &Document, question: u64) {
         let handle = document.identity.handle;
         Rc::make_mut(&mut self.0).retain(|(of, old)| *of != handle || old.question != question);
     }
 
     /// The noted results of a document, for storing.
-    pub fn text(&self, document: &Document) -> String {
+    pub(crate) fn text(&self, document: &Document) -> String {
         self.noted(document).map(|old| format!("{} {}", old.question, old.result)).join("\n")
     }
 
     /// Adds the reminders from a stored text.
-    pub fn restore(&mut self, document: &Document, text: &str) {
+    pub(crate) fn restore(&mut self, document: &Document, text: &str) {
         for outcome in outcomes(text) {
             self.note(document, outcome);
         }
     }
 
     /// Adds the reminders of version 0.2.2, which hashed captions, where the result has certainly changed.
-    pub fn import(&mut self, document: &Document, text: &str) {
+    pub(crate) fn import(&mut self, document: &Document, text: &str) {
         for new in Predicted::all(&document.run) {
             if let Some(result) = new.caption_hash
                 && let Some(old) =

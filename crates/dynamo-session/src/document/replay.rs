@@ -22,8 +22,7 @@ use crate::commands::premise::Premise;
 use crate::trace::order;
 use crate::trace::problems::refusals;
 use crate::trace::shared::SharedRun;
-pub(crate) use difference::latency;
-pub use difference::{Difference, Verdict};
+pub(crate) use difference::{Difference, Verdict, latency};
 pub use open::OpenReplay;
 pub(crate) use outcomes::{Outcomes, returned};
 

@@ -2,8 +2,9 @@
 
 use std::mem::discriminant;
 
+use dynamo_sim::history::{Place, Saved, Tree};
 use dynamo_sim::script::{Line, Trigger};
-use dynamo_sim::{Command, Place, Saved, Script, Tree};
+use dynamo_sim::{Command, Script};
 
 use super::Document;
 use crate::course::outline::graded;
@@ -13,11 +14,11 @@ const TIMES_DECIDE: &str = "Commands run in the order of their times, not of the
     Change the times, or move a step under Share, Edit steps.";
 
 /// The notice when a change leaves the other branches in the old document.
-pub const BRANCHES_STAY: &str =
+pub(crate) const BRANCHES_STAY: &str =
     "The other branches do not fit this change, so it starts a new document. Undo returns to them.";
 
 /// What an edited script makes of a document.
-pub struct Revised {
+pub(crate) struct Revised {
     /// The script, with the branches that fit it.
     pub saved: Saved,
     /// What it is part of.
@@ -74,7 +75,7 @@ fn descends(new: &Script, old: &Script) -> bool {
 
 impl Document {
     /// The tree in which the shown run has this script, unless the other branches do not fit it.
-    pub fn with_branches(&self, script: Script) -> Option<(Tree, Place)> {
+    pub(crate) fn with_branches(&self, script: Script) -> Option<(Tree, Place)> {
         let (tree, shown) = self.tree.rewritten(self.place, script)?;
         let saved = Saved { tree, shown, bookmark: None, recorded: None };
         // The parser knows whether the setup still allows their commands.
@@ -82,7 +83,7 @@ impl Document {
     }
 
     /// The result of replacing the script of the shown run, or all runs if it comes with branches.
-    pub fn revised(&self, mut saved: Saved) -> Revised {
+    pub(crate) fn revised(&self, mut saved: Saved) -> Revised {
         if let Some(trunk) = graded::moved_to_end(saved.tree.trunk())
             && let Some((tree, _)) = saved.tree.rewritten(Place::Trunk, trunk)
         {

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use dynamo_lab::health::variant::Variant;
 use dynamo_lab::tune::Inputs;
-use dynamo_sim::link::{BadLink, Link, MAX_CHARACTERS, pack, unpack};
+use dynamo_sim::history::link::{BadLink, Link, MAX_CHARACTERS, pack, unpack};
 
 use crate::document::activity::Activity;
 use crate::selection::tool::Tool;
@@ -51,12 +51,12 @@ pub fn part<'a>(hash: &'a str, name: &str) -> Option<&'a str> {
 }
 
 /// The error for a name that is not among the known ones.
-pub fn unknown(kind: &str, name: &str, known: &[&str]) -> String {
+pub(crate) fn unknown(kind: &str, name: &str, known: &[&str]) -> String {
     format!("There is no {kind} “{}”. Choose one of: {}.", text(name), known.join(", "))
 }
 
 /// The value of `compare=`.
-pub fn variant_name(variant: Variant) -> String {
+pub(crate) fn variant_name(variant: Variant) -> String {
     match variant {
         Variant::Sloppy(is_on) => if is_on { "sloppy" } else { "strict" }.into(),
         Variant::Handoff(is_on) => if is_on { "handoff" } else { "no-handoff" }.into(),

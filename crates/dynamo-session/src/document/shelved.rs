@@ -3,7 +3,8 @@
 use std::rc::Rc;
 
 use dynamo_lab::health::variant::Variant;
-use dynamo_sim::{Place, Time, Tree};
+use dynamo_sim::Time;
+use dynamo_sim::history::{Place, Tree};
 
 use super::comparison::Comparison;
 use super::labels::Labelling;
@@ -13,11 +14,11 @@ use super::{Contents, Document, Identity, simulate};
 use crate::document::activity::Activity;
 
 /// A document that is put aside. Of its run, it keeps the time up to which that was simulated.
-pub type Shelved = Contents<Time, (Place, bool, Option<Variant>)>;
+pub(crate) type Shelved = Contents<Time, (Place, bool, Option<Variant>)>;
 
 impl Shelved {
     /// The user's own run as it was stored, which is not simulated until it is restored.
-    pub fn own(tree: Tree, place: Place, known_until: Time, opened: u32) -> Self {
+    pub(crate) fn own(tree: Tree, place: Place, known_until: Time, opened: u32) -> Self {
         let (tree, activity) = (Rc::new(tree), Activity::Own);
         let identity = Identity { is_work: true, ..Identity::new(opened) };
         let labelling = Rc::new(Labelling::of(&tree, place, &activity));
@@ -38,13 +39,8 @@ impl Shelved {
         }
     }
 
-    /// Whether its shown run has commands.
-    pub fn has_commands(&self) -> bool {
-        !self.tree.script(self.place).lines.is_empty()
-    }
-
     /// Simulates its runs again.
-    pub fn restore(&self) -> Document {
+    pub(crate) fn restore(&self) -> Document {
         let Shelved {
             tree,
             place,
@@ -83,7 +79,7 @@ impl Shelved {
 
 impl Document {
     /// Puts it aside.
-    pub fn shelve(&self) -> Shelved {
+    pub(crate) fn shelve(&self) -> Shelved {
         let Contents {
             tree,
             place,

@@ -8,8 +8,8 @@ use std::rc::Rc;
 
 use dynamo_core::wire;
 use dynamo_scene::steps::lines;
+use dynamo_sim::history::{Place, Tree};
 use dynamo_sim::script::Line;
-use dynamo_sim::{Place, Tree};
 use serde::{Deserialize, Serialize};
 
 use super::Document;
@@ -108,12 +108,12 @@ impl StepIds {
     }
 
     /// Whether any run has this step.
-    pub fn contains(&self, id: StepId) -> bool {
+    pub(crate) fn contains(&self, id: StepId) -> bool {
         self.runs.values().any(|ids| ids.contains(&id))
     }
 
     /// Where a step is in each run that has it.
-    pub fn locations(&self, id: StepId) -> Vec<StepLocation> {
+    pub(crate) fn locations(&self, id: StepId) -> Vec<StepLocation> {
         let locate = |(branch, ids): (&String, &Rc<[StepId]>)| {
             let line = ids.iter().position(|other| *other == id)?;
             Some(StepLocation { branch: branch.clone(), line })
@@ -122,7 +122,7 @@ impl StepIds {
     }
 
     /// The step at a location.
-    pub fn at(&self, location: &StepLocation) -> Option<StepId> {
+    pub(crate) fn at(&self, location: &StepLocation) -> Option<StepId> {
         self.runs.get(&location.branch)?.get(location.line).copied()
     }
 }

@@ -1,6 +1,6 @@
 //! An embed as a figure in a text: what it shows before it plays, and how it plays.
 
-use dynamo_sim::link::unpack;
+use dynamo_sim::history::link::unpack;
 use dynamo_sim::script::MAX_TEXT_BYTES;
 use dynamo_sim::{Moment, Script};
 

@@ -67,7 +67,7 @@ impl Comparison {
     }
 
     /// Whether the siblings disagree on a row.
-    pub fn differs(&self, row: &Row) -> bool {
+    pub(crate) fn differs(&self, row: &Row) -> bool {
         self.options(row).windows(2).any(|it| row.cells[it[0]] != row.cells[it[1]])
     }
 

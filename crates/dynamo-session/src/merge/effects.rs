@@ -8,7 +8,7 @@ use super::row::{Cell, Kind, Row, shortened};
 
 /// How a sibling came to its cell.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Edit {
+pub(crate) enum Edit {
     /// The ancestor lacked it.
     Added,
     /// The ancestor had it.
@@ -21,7 +21,7 @@ pub enum Edit {
 
 /// A sibling's change in a row.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Change {
+pub(crate) struct Change {
     /// The sibling.
     pub column: usize,
     /// What it did.
@@ -33,7 +33,7 @@ pub struct Change {
 
 impl Change {
     /// By how much it changed a number, with the sign.
-    pub fn step(&self, row: &Row) -> Option<String> {
+    pub(crate) fn step(&self, row: &Row) -> Option<String> {
         let step = sum(&[(1, number(&row.cells[self.column])?), (-1, number(&self.before)?)])?;
         Some(step.strip_prefix('-').map_or_else(|| format!("+{step}"), |it| format!("−{it}")))
     }
@@ -71,7 +71,7 @@ impl Comparison {
     }
 
     /// The changes in a row. Without the ancestor, whatever a sibling has may be a change.
-    pub fn changes(&self, row: &Row) -> Vec<Change> {
+    pub(crate) fn changes(&self, row: &Row) -> Vec<Change> {
         self.options(row).into_iter().filter_map(|it| self.change(row, it)).collect()
     }
 

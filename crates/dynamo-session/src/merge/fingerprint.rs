@@ -12,7 +12,7 @@ use super::ancestry::Ancestry;
 use super::row::Cell;
 
 /// The hash of some siblings and their ancestors.
-pub fn of_conflict(ancestry: &Ancestry) -> u64 {
+pub(crate) fn of_conflict(ancestry: &Ancestry) -> u64 {
     let mut hasher = SipHasher13::new();
     write_numbers(&mut hasher, &ancestry.siblings);
     for version in &ancestry.versions {
@@ -23,7 +23,7 @@ pub fn of_conflict(ancestry: &Ancestry) -> u64 {
 }
 
 /// The ID of a row. A list may repeat an item, so it avoids the IDs that are `taken`.
-pub fn of_row(label: &str, cells: &[Cell], taken: &Set<u64>) -> u64 {
+pub(crate) fn of_row(label: &str, cells: &[Cell], taken: &Set<u64>) -> u64 {
     let mut hasher = SipHasher13::new();
     write_text(&mut hasher, label);
     write_number(&mut hasher, cells.len());

@@ -3,10 +3,11 @@
 use std::collections::BTreeSet;
 
 use dynamo_scene::json::Matching;
-use dynamo_sim::Seed;
+use dynamo_sim::chance::Seed;
 use itertools::Itertools;
 use serde_json::{Value as Json, json};
 
+use super::ancestry::Version;
 use super::tests::{by, compare, version, warnings};
 use super::*;
 

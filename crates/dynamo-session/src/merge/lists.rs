@@ -31,7 +31,7 @@ pub struct List {
 }
 
 /// The lists of a table, in the order of their rows.
-pub struct Lists {
+pub(crate) struct Lists {
     pub all: Vec<List>,
     /// So many rows have the numbers that they had in earlier releases.
     pub unchanged: usize,
@@ -40,17 +40,17 @@ pub struct Lists {
 }
 
 impl Lists {
-    pub fn new(chosen: &[(String, Matching)]) -> Lists {
+    pub(crate) fn new(chosen: &[(String, Matching)]) -> Lists {
         Lists { all: Vec::new(), unchanged: usize::MAX, chosen: chosen.into() }
     }
 
     /// Begins a plain text at a row.
-    pub fn text(&mut self, row: usize, offered: Vec<Matching>) -> Matching {
+    pub(crate) fn text(&mut self, row: usize, offered: Vec<Matching>) -> Matching {
         self.begin(row, "", Content::Text, offered)
     }
 
     /// Begins a JSON array at a row, given its items in the siblings and in earlier versions.
-    pub fn array(
+    pub(crate) fn array(
         &mut self,
         row: usize,
         label: &str,

@@ -14,7 +14,7 @@ use super::plain::{ITEMS, WORDS};
 use super::row::{Kind, Row};
 
 /// The draft with the same choices. One of this release is returned as it is.
-pub fn migrated(draft: &Draft, ancestry: &Rc<Ancestry>, is_exercise: bool) -> Draft {
+pub(crate) fn migrated(draft: &Draft, ancestry: &Rc<Ancestry>, is_exercise: bool) -> Draft {
     if draft.rows.is_empty() {
         return draft.clone();
     }

@@ -23,7 +23,7 @@ impl Comparison {
     }
 
     /// Whether two siblings have each changed a number, even to the same value.
-    pub fn is_contested(&self, row: &Row) -> bool {
+    pub(crate) fn is_contested(&self, row: &Row) -> bool {
         let columns = self.counters(row);
         let both_changed = |one: usize, other: usize| {
             let is_old = |base: &Cell| *base != row.cells[one] && *base != row.cells[other];

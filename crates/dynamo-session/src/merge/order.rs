@@ -6,7 +6,7 @@ use dynamo_scene::json::Matched;
 use itertools::Itertools;
 
 /// For each item, whether two lists disagree on its place among the items that both have.
-pub fn moved(all: &[Matched<'_>], orders: &[Vec<usize>]) -> Vec<bool> {
+pub(crate) fn moved(all: &[Matched<'_>], orders: &[Vec<usize>]) -> Vec<bool> {
     let mut moved = vec![false; all.len()];
     let shared = |one: usize, other: usize| {
         orders[one].iter().filter(move |it| all[**it].1[other].is_some())
@@ -22,7 +22,7 @@ pub fn moved(all: &[Matched<'_>], orders: &[Vec<usize>]) -> Vec<bool> {
 }
 
 /// The entries of the first column, with those of the others inserted before their successors.
-pub fn arranged(orders: &[Vec<usize>], columns: &[usize]) -> Vec<usize> {
+pub(crate) fn arranged(orders: &[Vec<usize>], columns: &[usize]) -> Vec<usize> {
     let mut all = Vec::new();
     for column in columns {
         let mut next = all.len();
@@ -37,7 +37,7 @@ pub fn arranged(orders: &[Vec<usize>], columns: &[usize]) -> Vec<usize> {
 }
 
 /// Like [`arranged`], but an entry that has one of the `places` stands with the entry it replaced.
-pub fn arranged_in_places(
+pub(crate) fn arranged_in_places(
     orders: &[Vec<usize>],
     columns: &[usize],
     places: &BTreeMap<usize, usize>,
@@ -55,7 +55,7 @@ pub fn arranged_in_places(
 
 /// The entries in the order of their indices, if the columns are equally long and every entry has
 /// the same index in all of them. This needs no ancestor to keep two replaced items from swapping.
-pub fn arranged_by_index(orders: &[Vec<usize>], columns: &[usize]) -> Option<Vec<usize>> {
+pub(crate) fn arranged_by_index(orders: &[Vec<usize>], columns: &[usize]) -> Option<Vec<usize>> {
     let lists = || columns.iter().map(|it| &orders[*it]).filter(|it| !it.is_empty());
     let index = |entry: &usize| lists().find_map(|list| list.iter().position(|it| it == entry));
     let length = lists().next().map(Vec::len);

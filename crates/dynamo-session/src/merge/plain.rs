@@ -6,17 +6,17 @@ use itertools::Itertools;
 use super::separators::{Field, Style, grid, lines};
 
 /// Compares plain texts word by word.
-pub const WORDS: Matching = Matching::Position;
+pub(crate) const WORDS: Matching = Matching::Position;
 /// Compares them as sets of items. In a text of several lines, each line is an item.
-pub const ITEMS: Matching = Matching::Whole;
+pub(crate) const ITEMS: Matching = Matching::Whole;
 /// Compares them column by column. Lines are matched by their first fields, which have no name.
-pub const FIELDS: Matching = Matching::Field(String::new());
+pub(crate) const FIELDS: Matching = Matching::Field(String::new());
 
 /// An item of a list has at most this many words. More are probably prose.
 const MOST_WORDS: usize = 4;
 
 /// The ways to compare some values, the likeliest first, given their earlier versions.
-pub fn matchings(values: &[&str], earlier: &[&str]) -> Vec<Matching> {
+pub(crate) fn matchings(values: &[&str], earlier: &[&str]) -> Vec<Matching> {
     let versions = [values, earlier].concat();
     let are_items = are_lists(values) && !have_confusable_fields(&versions);
     let mut offered = if are_items { vec![ITEMS, WORDS] } else { vec![WORDS, ITEMS] };
@@ -28,7 +28,7 @@ pub fn matchings(values: &[&str], earlier: &[&str]) -> Vec<Matching> {
 }
 
 /// Whether Union may read these values as lists, even if each has a single item.
-pub fn can_be_united(values: &[&str], earlier: &[&str]) -> bool {
+pub(crate) fn can_be_united(values: &[&str], earlier: &[&str]) -> bool {
     // More fields would move those after them into other columns.
     let are_csv_rows = values.iter().all(|text| Style::of(text).has_no_spaced_comma())
         && (matchings(values, earlier)[0] == FIELDS

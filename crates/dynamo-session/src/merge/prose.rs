@@ -7,13 +7,13 @@ use similar::algorithms::{DiffHook, myers};
 use super::row::Cell;
 
 /// The words and punctuation marks of a text, each with the white space before it.
-pub fn words(text: &str) -> Vec<&str> {
+pub(crate) fn words(text: &str) -> Vec<&str> {
     split(text, &[',', ':'])
 }
 
 /// The words as release 0.2.1 found them, which split a time at its colon. Stored drafts depend on
 /// them.
-pub fn released_words(text: &str) -> Vec<&str> {
+pub(crate) fn released_words(text: &str) -> Vec<&str> {
     split(text, &[','])
 }
 
@@ -60,7 +60,7 @@ impl DiffHook for Matches {
 }
 
 /// Words that are equal in all texts, or that differ.
-pub struct Run {
+pub(crate) struct Run {
     /// One for each text.
     pub cells: Vec<Cell>,
     /// Whether it holds several differences with no space between them.
@@ -90,7 +90,7 @@ impl Run {
 
 /// Cuts texts into runs of words that are alternately equal in all of them and different, as diff3
 /// does.
-pub fn runs(reference: &str, texts: &[Option<&str>]) -> Vec<Run> {
+pub(crate) fn runs(reference: &str, texts: &[Option<&str>]) -> Vec<Run> {
     let reference = words(reference);
     let align = |text| {
         let (words, mut matches) = (words(text), Matches(vec![None; reference.len()]));

@@ -12,12 +12,12 @@ use super::unmerged;
 use crate::trace::shared::SharedRun;
 
 /// The puts whose versions are on some disk, and which nothing has replaced.
-pub fn stored_siblings(view: &View, key: &Key) -> Vec<RequestId> {
+pub(crate) fn stored_siblings(view: &View, key: &Key) -> Vec<RequestId> {
     merged(view, key).siblings().map(|(_, sibling)| sibling.request).collect()
 }
 
 /// The user's latest get that has returned all of those, unless its client has written since.
-pub fn complete_read(run: &SharedRun, view: &View, key: &Key) -> Option<RequestId> {
+pub(crate) fn complete_read(run: &SharedRun, view: &View, key: &Key) -> Option<RequestId> {
     let stored = stored_siblings(view, key);
     let complete = view.clients.keys().filter_map(|client| {
         let (read, siblings) = unmerged(view, key, *client)?;
@@ -28,7 +28,12 @@ pub fn complete_read(run: &SharedRun, view: &View, key: &Key) -> Option<RequestI
 }
 
 /// Why a get has left its client nothing to merge, given the cluster before and after it.
-pub fn obstacle(run: &SharedRun, before: &View, after: &View, get: RequestId) -> Option<String> {
+pub(crate) fn obstacle(
+    run: &SharedRun,
+    before: &View,
+    after: &View,
+    get: RequestId,
+) -> Option<String> {
     let account = Account::of(run.get().trace(), after, get)?;
     let (client, key) = (get.client, &account.started.key);
     let (_, ended) = account.ended.as_ref()?;

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// The columns of two siblings and of a latest common ancestor.
 #[derive(Clone, Copy)]
-pub struct Fork {
+pub(crate) struct Fork {
     pub sides: [usize; 2],
     pub base: usize,
 }
@@ -25,7 +25,11 @@ struct Gap {
 
 /// For each replacement, the item whose place it takes. `orders` begins with the `sources`, from
 /// which a result is made.
-pub fn places(orders: &[Vec<usize>], sources: usize, forks: &[Fork]) -> BTreeMap<usize, usize> {
+pub(crate) fn places(
+    orders: &[Vec<usize>],
+    sources: usize,
+    forks: &[Fork],
+) -> BTreeMap<usize, usize> {
     let mut places = BTreeMap::new();
     for (column, order) in orders[..sources].iter().enumerate() {
         // Earlier versions are listed newest first.
@@ -49,7 +53,7 @@ pub fn places(orders: &[Vec<usize>], sources: usize, forks: &[Fork]) -> BTreeMap
 }
 
 /// The items that Three-way cannot place: several for one place, or one for several places.
-pub fn contested(orders: &[Vec<usize>], forks: &[Fork]) -> BTreeSet<usize> {
+pub(crate) fn contested(orders: &[Vec<usize>], forks: &[Fork]) -> BTreeSet<usize> {
     let mut contested = BTreeSet::new();
     for Fork { sides: [left, right], base } in forks {
         let on_the_right = between(&orders[*base], &orders[*right]);

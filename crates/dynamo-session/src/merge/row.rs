@@ -3,7 +3,7 @@
 use dynamo_scene::json::{canonical, compact, quoted, syntax_error, unquoted};
 
 /// What a version has in a row, if anything.
-pub type Cell = Option<String>;
+pub(crate) type Cell = Option<String>;
 
 /// What a row compares.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -26,7 +26,7 @@ pub enum Kind {
 
 /// Why a rule must leave a row open although it could fill it.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Doubt {
+pub(crate) enum Doubt {
     /// It has a comma that can be read as a separator and as part of a number.
     Comma,
     /// Its item is one of several replacements for one item, or replaces several items.
@@ -58,7 +58,7 @@ pub struct Row {
 }
 
 /// The name of a nested object or array. Its fields are those of a [`Row`].
-pub struct Heading {
+pub(crate) struct Heading {
     pub label: String,
     pub name: String,
     pub depth: usize,
@@ -82,7 +82,7 @@ impl Row {
     }
 
     /// Whether it chooses between a tombstone and a value.
-    pub fn is_key(&self) -> bool {
+    pub(crate) fn is_key(&self) -> bool {
         self.kind == Kind::Presence && self.label.is_empty()
     }
 
@@ -169,7 +169,7 @@ impl Row {
 }
 
 /// The start of a text, short enough for a sentence.
-pub fn shortened(text: &str) -> String {
+pub(crate) fn shortened(text: &str) -> String {
     let text = text.trim();
     text.char_indices().nth(40).map_or_else(|| text.into(), |(at, _)| format!("{}…", &text[..at]))
 }

@@ -10,7 +10,7 @@ const LONGEST: usize = 120;
 
 /// Moves unchanged words into the lines of the differences beside them, and gives each remaining
 /// sentence a line. Other kinds of rows stay as they are.
-pub fn reflow(lines: Vec<Line>, rows: &[Row]) -> Vec<Line> {
+pub(crate) fn reflow(lines: Vec<Line>, rows: &[Row]) -> Vec<Line> {
     let text_of = |line: &Line| {
         let row = &rows[line.row?];
         let cells = if line.is_essential { &row.cells } else { &row.cells[..line.sides.len()] };

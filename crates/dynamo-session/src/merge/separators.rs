@@ -26,7 +26,7 @@ const COMMAS: [char; 4] = [',', '、', '，', '،'];
 const UNITS: [char; 6] = ['$', '€', '£', '¥', '%', '°'];
 
 /// The text between two separators.
-pub struct Field<'a> {
+pub(crate) struct Field<'a> {
     /// A slice of its line, without the white space around it.
     pub text: &'a str,
     /// Whether it has a comma that may also be a separator.
@@ -35,7 +35,7 @@ pub struct Field<'a> {
 
 /// How a text writes the commas that are not between digits.
 #[derive(Clone, Copy, PartialEq)]
-pub enum Style {
+pub(crate) enum Style {
     /// It has none.
     Unknown,
     /// `tea, jam`
@@ -57,7 +57,7 @@ enum Comma {
 
 impl Style {
     /// The style of a whole value.
-    pub fn of(text: &str) -> Style {
+    pub(crate) fn of(text: &str) -> Style {
         let mut has_spaced = false;
         let mut has_tight = false;
         for line in lines(text) {
@@ -81,12 +81,12 @@ impl Style {
     }
 
     /// Whether no separator has a space after it, as in a CSV file.
-    pub fn has_no_spaced_comma(self) -> bool {
+    pub(crate) fn has_no_spaced_comma(self) -> bool {
         !matches!(self, Style::Spaced | Style::Mixed)
     }
 
     /// The fields of one line of the value, including empty ones.
-    pub fn fields(self, line: &str) -> Vec<Field<'_>> {
+    pub(crate) fn fields(self, line: &str) -> Vec<Field<'_>> {
         let mut fields = Vec::new();
         let mut start = 0;
         let mut is_unclear = false;
@@ -125,12 +125,12 @@ impl Style {
 }
 
 /// The lines of a value. A line break at its end begins no line.
-pub fn lines(text: &str) -> Vec<&str> {
+pub(crate) fn lines(text: &str) -> Vec<&str> {
     text.trim_end().lines().collect()
 }
 
 /// The fields of each line of a value.
-pub fn grid(text: &str) -> Vec<Vec<Field<'_>>> {
+pub(crate) fn grid(text: &str) -> Vec<Vec<Field<'_>>> {
     let style = Style::of(text);
     lines(text).into_iter().map(|line| style.fields(line)).collect()
 }

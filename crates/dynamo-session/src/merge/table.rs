@@ -9,7 +9,7 @@ use std::ops::Range;
 use dynamo_core::collections::Set;
 use dynamo_scene::json::{self, Entry, Matching, Notation, canonical, syntax_error, unquoted};
 use itertools::Itertools;
-pub use result::Place;
+pub(crate) use result::Place;
 
 use super::fingerprint;
 use super::lists::Lists;
@@ -23,7 +23,7 @@ use super::separators::Style;
 const DEEPEST: usize = 8;
 
 /// A row for each part of a value, and a column for each version.
-pub struct Table {
+pub(crate) struct Table {
     pub rows: Vec<Row>,
     pub lists: Lists,
     ids: Set<u64>,
@@ -95,7 +95,7 @@ enum Reading {
 impl Table {
     /// Compares texts; `None` is a tombstone. The first `sources` decide what kind of value it is,
     /// and the others are earlier versions, newest first.
-    pub fn of(
+    pub(crate) fn of(
         texts: &[Option<&str>],
         siblings: usize,
         sources: usize,

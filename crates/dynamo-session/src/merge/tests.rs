@@ -1,10 +1,12 @@
 //! Examples that fix the wording and the edge cases. `laws.rs` has what holds for every document.
 
 use dynamo_scene::json::Matching::{self, Field, Position, Whole};
-use dynamo_sim::Seed;
+use dynamo_sim::chance::Seed;
 use itertools::Itertools;
 
 use super::Rule::{Keep, ThreeWay, Union};
+use super::ancestry::Version;
+use super::effects::Verdict;
 use super::numbers::sum;
 use super::*;
 

@@ -48,7 +48,7 @@ impl Look {
     }
 
     /// What a step's note asks for, if anything.
-    pub fn noted(note: &Note, base: Look) -> Option<Look> {
+    pub(crate) fn noted(note: &Note, base: Look) -> Option<Look> {
         let (mode, view) = (note.mode.unwrap_or(base.mode), Tab::named(&note.view));
         let look = Look { view, ..Look::of(view.map_or(mode, |it| it.mode(mode))) };
         (note.mode.is_some() || view.is_some()).then_some(look)

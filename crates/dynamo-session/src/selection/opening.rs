@@ -1,8 +1,9 @@
 //! What is selected when a run opens.
 
 use dynamo_core::Key;
-use dynamo_scene::Pick;
-use dynamo_sim::{Bookmark, Command, Moment, Script};
+use dynamo_scene::pick::Pick;
+use dynamo_sim::history::Bookmark;
+use dynamo_sim::{Command, Moment, Script};
 
 use super::{Mode, Selection};
 use crate::trace::index::{FIRST_WORKLOAD_KEY, has_workload};
@@ -30,14 +31,14 @@ impl Selection {
     }
 
     /// Keeps the tool of the run that was open before, and its view if that suits the mode.
-    pub fn keep_panels(&mut self, before: &Selection) {
+    pub(crate) fn keep_panels(&mut self, before: &Selection) {
         self.view = before.view.filter(|it| it.mode(self.mode) == self.mode);
         self.tool = before.tool;
     }
 }
 
 /// A run is about a key, unless it has only a workload.
-pub fn plain_mode(script: &Script, has_key: bool) -> Mode {
+pub(crate) fn plain_mode(script: &Script, has_key: bool) -> Mode {
     let is_whole = !has_key && first_key(script).is_none() && has_workload(script);
     if is_whole { Mode::Keys } else { Mode::Key }
 }

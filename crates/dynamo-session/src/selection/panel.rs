@@ -2,7 +2,7 @@
 //! the view. What is covered stays as it was.
 
 use dynamo_lessons::Tab;
-use dynamo_scene::Pick;
+use dynamo_scene::pick::Pick;
 
 use super::tool::Tool;
 use super::{Mode, Selection};

@@ -75,7 +75,7 @@ impl StepView {
     }
 
     /// The view beside a presented step. The ring shows the replicas too, and the text needs room.
-    pub fn tab_on_slide(&self) -> Option<Tab> {
+    pub(crate) fn tab_on_slide(&self) -> Option<Tab> {
         self.tab.filter(|it| self.takes_stage || *it != Tab::Replicas)
     }
 

@@ -4,11 +4,11 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 use dynamo_core::{Key, NodeId, RequestId};
-use dynamo_scene::why::numbered;
+use dynamo_scene::words::causes::numbered;
 use dynamo_sim::account::Origin;
 use dynamo_sim::explain::Question;
-use dynamo_sim::trace::Ended;
-use dynamo_sim::{EventId, Moment, TraceEvent, View};
+use dynamo_sim::trace::{Ended, EventId};
+use dynamo_sim::{Moment, TraceEvent, View};
 
 use crate::merge::dropped;
 use crate::selection::Selection;
@@ -221,7 +221,7 @@ fn step_numbers(run: &SharedRun, walkthrough: &Walkthrough) -> Vec<(EventId, Opt
 }
 
 /// The key of a workload's request, if the question is about its response.
-pub fn workload_key(run: &SharedRun, question: &Question) -> Option<Key> {
+pub(crate) fn workload_key(run: &SharedRun, question: &Question) -> Option<Key> {
     let (request, _) = result(run, question)?;
     run.index().key_of(request).filter(|_| !run.index().is_scripted(request)).cloned()
 }

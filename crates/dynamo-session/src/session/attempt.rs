@@ -2,7 +2,8 @@
 //!
 //! The text is the end of a file with branches: what follows the lesson's own script.
 
-use dynamo_sim::{Command, Moment, Place, Saved, Script, Tree};
+use dynamo_sim::history::{Place, Saved, Tree};
+use dynamo_sim::{Command, Moment, Script};
 
 use super::Session;
 use crate::course::results::Results;

@@ -28,7 +28,7 @@ impl Session {
 
     /// The state in which the author of a lesson file that was just opened is told of its outdated
     /// steps and unused lines.
-    pub fn with_author_warned(mut self) -> Session {
+    pub(crate) fn with_author_warned(mut self) -> Session {
         let Some(text) = self.document.custom_lesson().and_then(Study::source) else { return self };
         let mut parts = Vec::from_iter(outdated::of_markdown(text));
         self.document_mut().identity_mut().has_source = true;

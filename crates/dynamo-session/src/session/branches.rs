@@ -1,7 +1,8 @@
 //! Switches between branches, edits them, and compares two runs.
 
 use dynamo_lab::health::variant::Variant;
-use dynamo_sim::{Moment, Place};
+use dynamo_sim::Moment;
+use dynamo_sim::history::Place;
 
 use super::Session;
 use crate::document::Edit;

@@ -134,7 +134,7 @@ impl Session {
     }
 
     /// What the current step remembers.
-    pub fn step_look(&self) -> Option<Look> {
+    pub(crate) fn step_look(&self) -> Option<Look> {
         Look::of_step(&self.document.run, self.current_step()?, self.document.activity.base_look())
     }
 

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use dynamo_sim::{Bookmark, Saved};
+use dynamo_sim::history::{Bookmark, Saved};
 
 use super::{Pending, Session};
 use crate::document::activity::Activity;
@@ -168,7 +168,7 @@ impl Session {
     }
 
     /// The same state, with a stored run waiting in free play.
-    pub fn with_own(mut self, saved: Saved) -> Session {
+    pub(crate) fn with_own(mut self, saved: Saved) -> Session {
         self.user.opened += 1;
         self.trail.own = self.user.opened;
         self.trail.shelve(Snapshot::of(saved, self.user.opened));
@@ -186,7 +186,7 @@ impl Session {
     }
 
     /// The same state as a correction of another one, which adds nothing to undo.
-    pub fn in_place_of(mut self, other: &Session) -> Session {
+    pub(crate) fn in_place_of(mut self, other: &Session) -> Session {
         self.selection_mut().tool = other.selection.tool;
         self.trail.history = other.trail.history.clone();
         self.user.visits = other.user.visits;

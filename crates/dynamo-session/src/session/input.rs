@@ -3,8 +3,9 @@
 use std::rc::Rc;
 
 use dynamo_core::{Duration, Value};
+use dynamo_sim::Command;
 use dynamo_sim::script::OperationCommand;
-use dynamo_sim::{Command, EventId};
+use dynamo_sim::trace::EventId;
 
 use super::{Action, Session};
 use crate::commands::merkle::MerkleStep;

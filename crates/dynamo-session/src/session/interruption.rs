@@ -3,7 +3,7 @@
 //! The copy is a plain run, so it has no text, no later step and no task. The presented document
 //! waits on the shelf like any other, so returning cannot bring back an older state of it.
 
-use dynamo_sim::{Bookmark, Saved};
+use dynamo_sim::history::{Bookmark, Saved};
 
 use super::presentation::{Lecture, LeftSlide};
 use super::{Action, Layer, Merge, Presenting, Select, Session};

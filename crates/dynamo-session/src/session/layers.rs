@@ -5,9 +5,10 @@ pub(crate) mod explanation;
 pub(crate) mod question;
 
 use dynamo_core::RequestId;
-use dynamo_scene::Pick;
+use dynamo_scene::pick::Pick;
+use dynamo_sim::Moment;
+use dynamo_sim::history::PickName;
 use dynamo_sim::trace::loads::has_workload;
-use dynamo_sim::{Moment, PickName};
 use explanation::Explanation;
 
 use super::{Action, Merge, Replaying, Select, Session};

@@ -6,7 +6,8 @@
 use std::rc::Rc;
 
 use dynamo_lessons::Act;
-use dynamo_sim::{Moment, Place};
+use dynamo_sim::Moment;
+use dynamo_sim::history::Place;
 
 use super::presentation::Lecture;
 use super::{Action, Playback, Select, Session};

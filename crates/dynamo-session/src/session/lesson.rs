@@ -3,7 +3,8 @@
 use std::rc::Rc;
 
 use dynamo_lessons::practice::Problem;
-use dynamo_sim::{Moment, Place, Saved, Script, Tree};
+use dynamo_sim::history::{Place, Saved, Tree};
+use dynamo_sim::{Moment, Script};
 
 use super::Session;
 use crate::course::exercise::{self, Exercise};

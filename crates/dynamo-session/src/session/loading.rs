@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use dynamo_sim::Moment;
-use dynamo_sim::recorded::Recorded;
+use dynamo_sim::history::recorded::Recorded;
 use dynamo_sim::trace::EVENT_WORK;
 
 use super::{Action, Notice, Session};
@@ -39,19 +39,19 @@ impl PartialEq for Job {
 
 impl Loading {
     /// The moment that a playhead at `now` goes to as soon as the run has been simulated that far.
-    pub fn awaited(&self, run: &SharedRun, now: Moment) -> Option<Moment> {
+    pub(crate) fn awaited(&self, run: &SharedRun, now: Moment) -> Option<Moment> {
         self.target(now).filter(|bookmark| run.is_unloaded(*bookmark))
     }
 
     /// Lets a command wait for that moment.
-    pub fn postpone(&mut self, action: Action) {
+    pub(crate) fn postpone(&mut self, action: Action) {
         if let Some(job) = &mut self.0 {
             Rc::make_mut(job).waiting.push(action);
         }
     }
 
     /// Stops if the notice with this number is that of the progress. Playback still simulates on.
-    pub fn dismiss(&mut self, notice: u32) {
+    pub(crate) fn dismiss(&mut self, notice: u32) {
         self.0.take_if(|job| job.notice == notice);
     }
 

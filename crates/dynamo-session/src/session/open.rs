@@ -3,9 +3,10 @@
 use std::rc::Rc;
 
 use dynamo_core::Key;
-use dynamo_sim::link::Link;
-use dynamo_sim::recorded::Recorded;
-use dynamo_sim::{Bookmark, Moment, Saved, Script, Setup};
+use dynamo_sim::history::link::Link;
+use dynamo_sim::history::recorded::Recorded;
+use dynamo_sim::history::{Bookmark, Saved};
+use dynamo_sim::{Moment, Script, Setup};
 
 use super::presentation::Presentation;
 use super::{Action, Pending, Session, User};
@@ -268,7 +269,7 @@ impl Session {
     }
 
     /// The mode in which a link to the run opens, unless it names one.
-    pub fn default_mode(&self) -> Mode {
+    pub(crate) fn default_mode(&self) -> Mode {
         default_mode(&self.link().script, self.bookmark().key.is_some())
     }
 

@@ -2,7 +2,8 @@
 
 use dynamo_core::{Duration, Key};
 use dynamo_sim::script::MessageFault;
-use dynamo_sim::{EventId, Moment, hold};
+use dynamo_sim::trace::EventId;
+use dynamo_sim::{Moment, hold};
 
 use super::Session;
 use crate::commands::batch::Batch;

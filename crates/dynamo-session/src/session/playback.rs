@@ -1,9 +1,9 @@
 //! Moves the playhead: to a moment, by events or steps, or to an event that is searched for.
 
 use dynamo_core::Duration;
-use dynamo_scene::Pick;
-use dynamo_sim::until::Condition;
-use dynamo_sim::{EventId, Moment, Time};
+use dynamo_scene::pick::Pick;
+use dynamo_sim::trace::{Condition, EventId};
+use dynamo_sim::{Moment, Time};
 
 use super::Session;
 use crate::course::paging::Phase;

@@ -6,8 +6,9 @@ use dynamo_core::RequestId;
 use dynamo_lab::health::variant::Variant;
 use dynamo_sim::account::Origin;
 use dynamo_sim::explain::Question;
+use dynamo_sim::history::{Saved, Tree};
 use dynamo_sim::trace::loads::has_workload;
-use dynamo_sim::{Moment, Saved, Tree, View};
+use dynamo_sim::{Moment, View};
 
 use super::{Action, Explain, Playback, Select, Session};
 use crate::commands::premise::choices::Choice;
@@ -17,7 +18,7 @@ use crate::selection::Mode;
 use crate::trace::order::{self, Way};
 
 /// What a replay cannot do for the user.
-pub const VALUES_STAY: &str =
+pub(crate) const VALUES_STAY: &str =
     "Puts keep the values that you typed, whatever their client has read.";
 const ON_A_COPY: &str = "This continues on a copy. The original is under Tools, Your work.";
 
@@ -239,7 +240,7 @@ impl Session {
         self.close_why();
         let (saved, look) = (self.autosave(), self.selection.look());
         let tree = Tree::begin(premise.apply(&saved.script())?);
-        self.edit(Saved { tree, shown: dynamo_sim::Place::Trunk, ..saved });
+        self.edit(Saved { tree, shown: dynamo_sim::history::Place::Trunk, ..saved });
         self.selection_mut().show(look);
         Ok(())
     }

@@ -2,7 +2,7 @@
 
 use dynamo_core::{ClientId, Key, NodeId};
 use dynamo_lessons::Tab;
-use dynamo_scene::Pick;
+use dynamo_scene::pick::Pick;
 
 use super::Session;
 use crate::selection::Mode;

@@ -1,9 +1,10 @@
 //! An explanation shows the moment that it speaks of: later, the ring may contradict it.
 
 use dynamo_core::RequestId;
-use dynamo_scene::Pick;
+use dynamo_scene::pick::Pick;
+use dynamo_sim::Moment;
 use dynamo_sim::explain::Question;
-use dynamo_sim::{EventId, Moment};
+use dynamo_sim::trace::EventId;
 
 use super::{Playback, Session};
 use crate::selection::why::{self, Answer, Asked, Side, Subject};

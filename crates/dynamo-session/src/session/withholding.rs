@@ -8,7 +8,7 @@ use crate::course::task::{Task, TaskKind};
 impl Session {
     /// Whether the open lesson is somebody else's, from a link or an HTML file. Every practice set
     /// counts, because one that a student starts is handed in with the code of an assigned one.
-    pub fn is_assignment(&self) -> bool {
+    pub(crate) fn is_assignment(&self) -> bool {
         let Some(study) = self.document.study() else { return false };
         let identity = self.document.identity;
         let is_author = identity.is_work || identity.has_source || self.is_trial();

@@ -5,7 +5,8 @@ use std::rc::Rc;
 
 use dynamo_core::NodeId;
 use dynamo_scene::condition::has_departed;
-use dynamo_scene::{Pick, machines};
+use dynamo_scene::pick::Pick;
+use dynamo_scene::words::machines;
 use dynamo_sim::{Command, Moment, TraceEvent};
 
 use super::Shown;

@@ -7,7 +7,8 @@ use dynamo_lab::health::variant::Variant;
 use dynamo_lab::health::{Interval, Timeline, interval_for};
 use dynamo_sim::explain::Question;
 use dynamo_sim::script::{Trigger, Workload};
-use dynamo_sim::{Command, EventId, Moment, Script, Time};
+use dynamo_sim::trace::EventId;
+use dynamo_sim::{Command, Moment, Script, Time};
 
 use crate::document::Document;
 use crate::selection::step_view::StepView;

@@ -1,7 +1,8 @@
 //! The wording of the log. A row that names no version and no request reads as in a transcript.
 
+use dynamo_core::id::Subject;
 use dynamo_core::message::{GetOutcome, PutOutcome};
-use dynamo_core::{Message, Operation, Outcome, RequestId, Sibling, Slot, Store, Subject};
+use dynamo_core::{Message, Operation, Outcome, RequestId, Sibling, Slot, Store};
 use dynamo_scene::words::{ended_after, label, refusal};
 use dynamo_sim::script::MessageFault;
 use dynamo_sim::trace::{Access, Ended};

@@ -1,11 +1,13 @@
 //! What the ring cannot show of a node: why it suspects another, and what it waits for.
 
-use dynamo_core::{Endpoint, Fact, NodeId, Operation, RequestId, Subject, TaskKind, Timer};
+use dynamo_core::id::{Subject, TaskKind};
+use dynamo_core::{Endpoint, Fact, NodeId, Operation, RequestId, Timer};
 use dynamo_scene::stage::{FLUSHES_BUFFER, SCANS_FOR_HINTS};
 use dynamo_scene::words::{instant, length};
 use dynamo_sim::account::Account;
+use dynamo_sim::trace::EventId;
 use dynamo_sim::view::NodeView;
-use dynamo_sim::{EventId, Moment, Time, TraceEvent};
+use dynamo_sim::{Moment, Time, TraceEvent};
 use itertools::Itertools;
 
 use super::Shown;

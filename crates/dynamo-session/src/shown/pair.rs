@@ -4,10 +4,11 @@ use std::rc::Rc;
 
 use dynamo_check::audit::AuditedTallies;
 use dynamo_core::{Key, RequestId};
-use dynamo_scene::Letters;
 use dynamo_scene::compare::{Aspect, differences};
-use dynamo_sim::tally::{Counter, differs_since};
-use dynamo_sim::{Cursor, Moment, Place, View};
+use dynamo_scene::letters::Letters;
+use dynamo_sim::history::{Cursor, Place};
+use dynamo_sim::trace::tally::{Counter, differs_since};
+use dynamo_sim::{Moment, View};
 
 use crate::document::Comparison;
 use crate::session::Session;

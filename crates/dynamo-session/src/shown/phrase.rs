@@ -71,7 +71,7 @@ impl Phrase {
     }
 
     /// Appends a key, unless the ring shows it. Each key has its own A.
-    pub fn of_key(self, shown: &Shown, key: &Key) -> Self {
+    pub(crate) fn of_key(self, shown: &Shown, key: &Key) -> Self {
         if shown.focus.as_ref() == Some(key) {
             return self;
         }
@@ -141,7 +141,7 @@ pub fn verb(started: &Started) -> &'static str {
 }
 
 /// The puts that wrote the siblings of a set.
-pub fn puts_of(set: &Versions) -> Vec<RequestId> {
+pub(crate) fn puts_of(set: &Versions) -> Vec<RequestId> {
     set.siblings().map(|(_, sibling)| sibling.request).collect()
 }
 

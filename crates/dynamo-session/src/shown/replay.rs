@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use dynamo_core::RequestId;
-use dynamo_scene::Pick;
+use dynamo_scene::pick::Pick;
 use dynamo_scene::words::{Tone, setback, tone};
 use dynamo_sim::account::Account;
 use dynamo_sim::trace::Ended;

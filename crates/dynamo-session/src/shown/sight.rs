@@ -2,12 +2,15 @@
 
 use std::rc::Rc;
 
-use dynamo_core::{Key, MessageName, NodeId, RequestId};
+use dynamo_core::message::MessageName;
+use dynamo_core::{Key, NodeId, RequestId};
 use dynamo_scene::layout::{Lens, Seats, Size};
-use dynamo_scene::stage::{Drawing, Geometry, POWER, Quorums, REACH_SUFFIX, Trail};
+use dynamo_scene::pick::Pick;
+use dynamo_scene::shape::{Item, Touch};
+use dynamo_scene::stage::{Drawing, Geometry, LAYERS, Layer, POWER, Quorums, REACH_SUFFIX, Trail};
 use dynamo_scene::steps::Kind;
-use dynamo_scene::{Item, LAYERS, Layer, Pick, Touch};
-use dynamo_sim::{EventId, Moment, View};
+use dynamo_sim::trace::EventId;
+use dynamo_sim::{Moment, View};
 
 use super::seats;
 use crate::selection::{Mode, Selection};

@@ -5,7 +5,8 @@ use dynamo_scene::condition::is_write_pending;
 use dynamo_scene::search::Search;
 use dynamo_scene::steps::Repair;
 use dynamo_sim::script::{MessageFault, OperationKind};
-use dynamo_sim::{Command, EventId, TraceEvent};
+use dynamo_sim::trace::EventId;
+use dynamo_sim::{Command, TraceEvent};
 
 use crate::commands::merkle::Experiment;
 use crate::selection::topic::Topic;

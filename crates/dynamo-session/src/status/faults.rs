@@ -1,6 +1,7 @@
 //! The faults that are in effect, each with the commands that end it.
 
-use dynamo_core::{Detector, NodeId};
+use dynamo_core::NodeId;
+use dynamo_core::config::Detector;
 use dynamo_scene::condition::{NodeFault, link_resets};
 use dynamo_scene::steps::blocked_links;
 use dynamo_scene::words::Names;

@@ -2,9 +2,8 @@
 
 use dynamo_core::{Change, NodeId};
 use dynamo_scene::condition::{Stall, unfinished};
-use dynamo_scene::members;
 use dynamo_scene::steps::obstacles::{EVERY_MEMBER, failed_transfer};
-use dynamo_scene::words::Names;
+use dynamo_scene::words::{Names, members};
 use dynamo_sim::{Command, View, english};
 
 use super::{Concern, Problem, Remedy, named};

@@ -28,7 +28,7 @@ const POLL: Duration = Duration::millis(20);
 const ATTEMPTS: usize = 2;
 
 /// The way back from a moment of a run that has no later commands.
-pub fn plan(run: &SharedRun, from: Moment) -> Plan {
+pub(crate) fn plan(run: &SharedRun, from: Moment) -> Plan {
     let mut trial = Trial {
         run: run.clone().known_to(from.time),
         plan: Plan { commands: Vec::new(), end: from },

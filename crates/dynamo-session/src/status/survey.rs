@@ -38,7 +38,7 @@ pub(super) struct Survey<'a> {
 }
 
 impl<'a> Survey<'a> {
-    pub fn of(run: &SharedRun, view: &'a View) -> Survey<'a> {
+    pub(crate) fn of(run: &SharedRun, view: &'a View) -> Survey<'a> {
         let keys: Vec<&Key> = view.minted.keys().collect();
         let mut survey = Survey::default();
         let has_changed = view.nodes.values().any(|node| node.membership.is_some());
@@ -92,11 +92,11 @@ impl<'a> Survey<'a> {
     }
 
     /// The nodes that hinted handoff will not bring up to date.
-    pub fn unhinted(&self) -> Vec<NodeId> {
+    pub(crate) fn unhinted(&self) -> Vec<NodeId> {
         distinct(self.gaps.iter().filter(|gap| gap.hint.is_none()).map(|gap| gap.node).collect())
     }
 
-    pub fn is_converged(&self) -> bool {
+    pub(crate) fn is_converged(&self) -> bool {
         self.gaps.is_empty() && !self.is_writing
     }
 }

@@ -148,7 +148,7 @@ impl Homework {
     }
 
     /// The attempt at the lesson that was open last.
-    pub fn attempt(&self) -> Option<Attempt> {
+    pub(crate) fn attempt(&self) -> Option<Attempt> {
         Some(self.store.latest(&self.work()?.attempt))
     }
 

@@ -11,8 +11,9 @@ use std::collections::BTreeMap;
 
 use itertools::Itertools;
 
-pub use entry::{Content, Entry, Kind, Revision, revision};
-pub use import::old_id;
+pub(crate) use entry::{Content, Revision, revision};
+pub use entry::{Entry, Kind};
+pub(crate) use import::old_id;
 pub(crate) use summary::is_untouched;
 
 /// The start of the names of entries.
@@ -67,7 +68,7 @@ pub enum Status {
 
 impl Status {
     /// Whether the document is listed only so that its deletion can be undone.
-    pub fn is_deleted(self) -> bool {
+    pub(crate) fn is_deleted(self) -> bool {
         matches!(self, Status::Deleted | Status::Cleared)
     }
 }

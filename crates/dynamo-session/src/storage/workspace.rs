@@ -18,7 +18,7 @@ mod trial;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use dynamo_sim::{Place, Tree};
+use dynamo_sim::history::{Place, Tree};
 
 use crate::course::study::Study;
 use crate::document::{Document, Handle};
@@ -28,7 +28,7 @@ use crate::storage::homework::Homework;
 use crate::storage::library::{
     Content, Entry, Kind, Library, Scope, Status, Version, is_untouched,
 };
-pub use draft::Draft;
+use draft::Draft;
 pub use start::Arrival;
 
 /// The ID of the document that free play resumes: in this tab, and in a new one.

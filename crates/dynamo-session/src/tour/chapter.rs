@@ -1,8 +1,9 @@
 //! The chapters of the tour. Each has a cluster of its own, and its button leads to the next.
 
-use dynamo_core::Quorum;
+use dynamo_core::quorum::Quorum;
 use dynamo_scene::overview::Mode;
-use dynamo_sim::{Script, Seed, Setup};
+use dynamo_sim::chance::Seed;
+use dynamo_sim::{Script, Setup};
 
 /// A chapter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -133,7 +134,7 @@ impl Chapter {
     }
 
     /// Whether its picture shows contexts, which the chapter on conflicts introduces.
-    pub fn has_contexts(self) -> bool {
+    pub(crate) fn has_contexts(self) -> bool {
         self >= Chapter::Conflicts
     }
 

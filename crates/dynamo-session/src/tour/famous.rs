@@ -34,14 +34,14 @@ macro_rules! famous {
 }
 
 /// The same traffic and partition under a sloppy and a strict quorum.
-pub const SLOPPY_AGAINST_STRICT: Famous = Famous {
+pub(crate) const SLOPPY_AGAINST_STRICT: Famous = Famous {
     name: "sloppy-against-strict",
     script: include_str!("famous/sloppy-against-strict.txt"),
     staging: Some(Staging { variant: Some(Variant::Sloppy(false)), ..ALL_KEYS }),
 };
 
 /// Anti-entropy with enough keys for a Merkle tree to save something.
-pub const MERKLE_REPAIR: Famous = Famous {
+pub(crate) const MERKLE_REPAIR: Famous = Famous {
     name: "merkle-repair",
     script: include_str!("famous/merkle-repair.txt"),
     // It starts after the workload has written the keys.
@@ -99,7 +99,7 @@ pub const RUNS: [Famous; 21] = [
 ];
 
 /// The names of the examples under the topics of the lessons, in order.
-pub const BY_TOPIC: [(&str, &[&str]); 6] = [
+const BY_TOPIC: [(&str, &[&str]); 6] = [
     (
         "Availability and hinted handoff",
         &[
@@ -185,19 +185,19 @@ const ONE_KEY: Staging = Staging { variant: None, look: Look::of(Mode::Key), sta
 const ALL_KEYS: Staging = Staging { look: Look::of(Mode::Keys), ..ONE_KEY };
 
 /// The run with this name.
-pub fn named(name: &str) -> Option<Famous> {
+pub(crate) fn named(name: &str) -> Option<Famous> {
     RUNS.into_iter().find(|run| run.name == name)
 }
 
 /// The examples on the card of a topic.
-pub fn listed_under(topic: &str) -> Vec<Famous> {
+pub(crate) fn listed_under(topic: &str) -> Vec<Famous> {
     let names = BY_TOPIC.into_iter().find(|(title, _)| *title == topic).unwrap_or_default().1;
     names.iter().filter(|name| !UNLISTED.contains(name)).filter_map(|name| named(name)).collect()
 }
 
 /// The example that a script is a copy of. Released links and files have only the title to go by.
 /// Under another title, the same run keeps its staging.
-pub fn of(script: &Script) -> Option<Famous> {
+pub(crate) fn of(script: &Script) -> Option<Famous> {
     let all = || RUNS.into_iter().chain(VARIATIONS.map(|(_, run)| run));
     let is_same = |it: Script| {
         it.setup == script.setup && it.without_comments().lines == script.without_comments().lines
@@ -218,7 +218,7 @@ pub(crate) fn is_former_comment(line: &str) -> bool {
 }
 
 /// Whether the title is marked as the user's; see `Activity::mark_title`.
-pub fn has_own_title(script: &Script) -> bool {
+pub(crate) fn has_own_title(script: &Script) -> bool {
     script.about.first().is_some_and(|it| it.starts_with("##"))
 }
 

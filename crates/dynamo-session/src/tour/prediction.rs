@@ -44,7 +44,7 @@ pub(crate) struct Guess {
 
 impl Guess {
     /// The verdict, while that result is the last one on screen.
-    pub fn at(&self, run: &SharedRun, now: Moment) -> Option<Verdict> {
+    pub(crate) fn at(&self, run: &SharedRun, now: Moment) -> Option<Verdict> {
         let steps = &run.index().steps;
         let is_shown = steps.over(now) == steps.over(self.end)
             && run.get().script().lines == self.run.get().script().lines;

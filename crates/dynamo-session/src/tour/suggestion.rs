@@ -17,7 +17,8 @@ mod conflicts;
 mod facts;
 mod quorums;
 
-use dynamo_core::{ClientId, Key, Knob, NodeId, RequestId, Strictness, Value};
+use dynamo_core::knob::Knob;
+use dynamo_core::{ClientId, Key, NodeId, RequestId, Strictness, Value};
 use dynamo_lessons::Tab;
 use dynamo_scene::steps::versions;
 use dynamo_sim::machine::MachineFault;
@@ -175,7 +176,7 @@ impl Suggestion {
 }
 
 /// The step to take with a key at the moment of a view.
-pub fn suggest(
+pub(crate) fn suggest(
     run: &SharedRun,
     view: &View,
     key: &Key,

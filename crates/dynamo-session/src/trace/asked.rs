@@ -9,12 +9,12 @@ use dynamo_sim::trace::Ended;
 use crate::trace::shared::SharedRun;
 
 /// What is wrong with the result in question.
-pub fn flag(run: &SharedRun, question: &Question) -> Option<Flag> {
+pub(crate) fn flag(run: &SharedRun, question: &Question) -> Option<Flag> {
     run.audit().flags().iter().rfind(|flag| *question == Question::Event(flag.event)).cloned()
 }
 
 /// The request whose result a question is about, and the puts whose versions it returned.
-pub fn result(run: &SharedRun, question: &Question) -> Option<(RequestId, Vec<RequestId>)> {
+pub(crate) fn result(run: &SharedRun, question: &Question) -> Option<(RequestId, Vec<RequestId>)> {
     let Question::Event(id) = question else { return None };
     match &run.get().trace().get(*id)?.event {
         TraceEvent::OperationEnded { request, ended: Ended::Found { siblings } } => {
@@ -40,6 +40,6 @@ pub fn request_named(name: &str) -> Option<RequestId> {
 }
 
 /// The key of that request.
-pub fn key(run: &SharedRun, question: &Question) -> Option<Key> {
+pub(crate) fn key(run: &SharedRun, question: &Question) -> Option<Key> {
     run.index().key_of(request(run, question)?).cloned()
 }

@@ -1,7 +1,7 @@
 //! Whether the cluster has finished reacting to a membership change or a recovery.
 
 use dynamo_core::{NodeId, Operation, Store};
-pub use dynamo_sim::reach::{are_connected, is_running, unreachable};
+pub(crate) use dynamo_sim::reach::{are_connected, is_running, unreachable};
 use dynamo_sim::script::Setting;
 use dynamo_sim::{Command, View};
 
@@ -23,7 +23,7 @@ pub(crate) fn is_stalled(view: &View) -> bool {
 }
 
 /// Whether a running node still stores a key that has moved to other nodes.
-pub fn has_moved_keys(view: &View) -> bool {
+pub(crate) fn has_moved_keys(view: &View) -> bool {
     view.nodes.iter().filter(|(id, _)| is_running(view, **id)).any(|(id, node)| {
         let mut replicas = node.disk.keys().filter(|slot| slot.store == Store::Main);
         replicas.any(|slot| !view.membership(*id).keeps(*id, &slot.key))
@@ -31,7 +31,7 @@ pub fn has_moved_keys(view: &View) -> bool {
 }
 
 /// Whether a node still suspects a reachable node, or has a hint for one.
-pub fn is_recovering(view: &View) -> bool {
+pub(crate) fn is_recovering(view: &View) -> bool {
     view.nodes.iter().any(|(id, node)| {
         let mut peers = node.hints().map(|(owner, ..)| owner).chain(node.suspects.keys().copied());
         peers.any(|peer| are_connected(view, *id, peer))
@@ -39,13 +39,13 @@ pub fn is_recovering(view: &View) -> bool {
 }
 
 /// Whether a disk is about to change a replica or a hint.
-pub fn is_writing(view: &View) -> bool {
+pub(crate) fn is_writing(view: &View) -> bool {
     let mut queued = view.nodes.values().flat_map(|it| it.disk_queue.values());
     queued.any(|it| matches!(it.1, Operation::Update { .. } | Operation::Merge { .. }))
 }
 
 /// Whether a command is meant to follow the membership change that is in progress.
-pub fn depends_on_membership(view: &View, command: &Command) -> bool {
+pub(crate) fn depends_on_membership(view: &View, command: &Command) -> bool {
     matches!(command, Command::Membership { .. }) || check_quorum(view, command).is_err()
 }
 
@@ -63,7 +63,7 @@ fn required_replicas(command: &Command) -> Option<u8> {
 /// # Errors
 ///
 /// A message that says which N still applies.
-pub fn check_quorum(view: &View, command: &Command) -> Result<(), String> {
+pub(crate) fn check_quorum(view: &View, command: &Command) -> Result<(), String> {
     let requested = view.settings.quorum.n();
     let members = view.ring.members().iter().filter(|it| is_running(view, it.node));
     let in_effect = members.map(|it| view.membership(it.node).ring.replicas(view.founding.n()));

@@ -1,13 +1,14 @@
 //! The results of the checks up to a moment of the run.
 
-use dynamo_check::CheckCursor;
 use dynamo_check::audit::{Anomaly, Flag};
+use dynamo_check::cursor::CheckCursor;
 use dynamo_check::diagnosis::diagnose;
 use dynamo_core::NodeId;
 use dynamo_scene::steps::explanation::opening;
 use dynamo_scene::words;
 use dynamo_sim::explain::Question;
-use dynamo_sim::{EventId, Finding, Moment, Setup, View, english};
+use dynamo_sim::trace::EventId;
+use dynamo_sim::{Finding, Moment, Setup, View, english};
 
 use crate::trace::shared::SharedRun;
 use crate::trace::walkthrough::Walkthrough;

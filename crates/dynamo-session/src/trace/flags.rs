@@ -55,7 +55,7 @@ pub fn brief_label(run: &SharedRun, flag: &Flag) -> String {
 }
 
 /// The labels for the clients whose last request is flagged in a view of this many records.
-pub fn of_clients(run: &SharedRun, view: &View, events: usize) -> Vec<(RequestId, String)> {
+pub(crate) fn of_clients(run: &SharedRun, view: &View, events: usize) -> Vec<(RequestId, String)> {
     let audit = run.audit();
     let last = view.clients.keys().filter_map(|client| view.requests.last_of(*client));
     last.filter_map(|(id, _)| Some((id, label(run, audit.flag(id, events)?)))).collect()

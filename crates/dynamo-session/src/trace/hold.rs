@@ -3,8 +3,9 @@
 use dynamo_core::{ClientId, Key, NodeId, RequestId};
 use dynamo_scene::stage::behind_held;
 use dynamo_sim::script::{MessageFault, OperationCommand, OperationKind};
+use dynamo_sim::trace::EventId;
 use dynamo_sim::view::Flight;
-use dynamo_sim::{Command, EventId, View, hold};
+use dynamo_sim::{Command, View, hold};
 
 /// The command that releases the message of a record, if it is held.
 pub fn release(view: &View, id: EventId) -> Option<Command> {
@@ -13,7 +14,7 @@ pub fn release(view: &View, id: EventId) -> Option<Command> {
 }
 
 /// The held message that a command releases.
-pub fn released<'a>(view: &'a View, command: &Command) -> Option<&'a Flight> {
+pub(crate) fn released<'a>(view: &'a View, command: &Command) -> Option<&'a Flight> {
     let Command::Message(message, MessageFault::Deliver) = command else { return None };
     hold::held(view).map(|(_, it)| it).find(|it| hold::reference(&it.name) == Some(*message))
 }
@@ -29,12 +30,12 @@ pub fn overtaking_get(view: &View, id: EventId) -> Option<(NodeId, Command)> {
 }
 
 /// A get with this coordinator.
-pub fn get_through(client: ClientId, key: &Key, node: NodeId) -> Command {
+pub(crate) fn get_through(client: ClientId, key: &Key, node: NodeId) -> Command {
     get(client, key, Some(node))
 }
 
 /// A get through a node, or else through the load balancer.
-pub fn get(client: ClientId, key: &Key, via: Option<NodeId>) -> Command {
+pub(crate) fn get(client: ClientId, key: &Key, via: Option<NodeId>) -> Command {
     Command::Operation(OperationCommand {
         request: RequestId { client, operation: 0 },
         kind: OperationKind::Get { not_found: None },

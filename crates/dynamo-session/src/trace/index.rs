@@ -6,18 +6,21 @@ mod keys;
 
 use super::partitions::Partitions;
 use dynamo_core::{ClientId, Endpoint, Fact, Key, NodeId, Operation, Outcome, RequestId};
+use dynamo_scene::letters::Letters;
 use dynamo_scene::overview::Chronicle;
+use dynamo_scene::pick::Pick;
 use dynamo_scene::steps::Steps;
 use dynamo_scene::words::Names;
-use dynamo_scene::{Letters, Pick};
 use dynamo_sim::history::admission::Admission;
-use dynamo_sim::trace::{DiskFault, Ended, Record, TraceEvent};
+use dynamo_sim::trace::{DiskFault, Ended, EventId, Record, Trace};
 use dynamo_sim::transcript::{self, DotNames, Row, RowFilter};
-use dynamo_sim::{Command, EventId, Moment, Run, Time, Trace};
+use dynamo_sim::{Command, Moment, Run, Time, TraceEvent};
 use itertools::Itertools;
 
-pub use dynamo_sim::trace::loads::{FIRST_WORKLOAD_KEY, Loads, has_workload, workloads};
-pub use keys::request_of;
+pub use dynamo_sim::trace::loads::FIRST_WORKLOAD_KEY;
+use dynamo_sim::trace::loads::Loads;
+pub(crate) use dynamo_sim::trace::loads::{has_workload, workloads};
+pub(crate) use keys::request_of;
 use keys::{Reader, operation_key};
 
 /// The key in focus, or else the one that the form and a workload start with.
@@ -130,7 +133,7 @@ impl RunIndex {
     }
 
     /// Reads the records that were added since the last call.
-    pub fn read_on(&mut self, run: &mut Run) {
+    pub(crate) fn read_on(&mut self, run: &mut Run) {
         if self.read == 0 {
             self.resume(run, 0);
         }
@@ -201,7 +204,7 @@ impl RunIndex {
     }
 
     /// The key of a request.
-    pub fn key_of(&self, request: RequestId) -> Option<&Key> {
+    pub(crate) fn key_of(&self, request: RequestId) -> Option<&Key> {
         let at = self.requests.binary_search_by_key(&request, |(it, _)| *it).ok()?;
         Some(&self.requests[at].1)
     }
@@ -289,7 +292,7 @@ impl RunIndex {
     }
 
     /// Whether a record has a row.
-    pub fn has_row(&self, id: EventId) -> bool {
+    pub(crate) fn has_row(&self, id: EventId) -> bool {
         self.rows.binary_search(&id).is_ok()
     }
 
@@ -308,7 +311,7 @@ impl RunIndex {
     }
 
     /// How many moments have been told at a moment since the script's last line took effect.
-    pub fn told_since_act(&self, moment: Moment) -> usize {
+    pub(crate) fn told_since_act(&self, moment: Moment) -> usize {
         let told = self.told.partition_point(|it| *it <= moment);
         let acts = self.told_before_acts.partition_point(|before| *before < told);
         told - acts.checked_sub(1).map_or(0, |last| self.told_before_acts[last])

@@ -3,7 +3,8 @@
 use dynamo_core::{Key, RequestId};
 use dynamo_scene::steps::{Kind, Step, lines};
 use dynamo_sim::script::{Line, OperationCommand, Trigger};
-use dynamo_sim::{Command, EventId, Moment, Script, Time, TraceEvent};
+use dynamo_sim::trace::EventId;
+use dynamo_sim::{Command, Moment, Script, Time, TraceEvent};
 
 use crate::trace::shared::SharedRun;
 use crate::trace::stops::{self, Awaited, Stop};
@@ -18,7 +19,7 @@ pub enum Way {
 }
 
 /// The first whole millisecond after a time.
-pub fn next_millisecond(time: Time) -> Time {
+pub(crate) fn next_millisecond(time: Time) -> Time {
     Time((time.0 / 1_000 + 1) * 1_000)
 }
 
@@ -38,31 +39,31 @@ fn result(run: &SharedRun, from: Moment, until: Moment) -> Moment {
 }
 
 /// The moment at which the script gives a step's first command.
-pub fn start(run: &SharedRun, step: &Step) -> Option<Moment> {
+pub(crate) fn start(run: &SharedRun, step: &Step) -> Option<Moment> {
     let run = run.get();
     let line = lines(run.trace(), step).next()?;
     if let Trigger::At(moment) = run.script().lines[line].trigger { Some(moment) } else { None }
 }
 
 /// The moment and the command of a line, unless it waits for an event.
-pub fn timed(line: &Line) -> Option<(Moment, Command)> {
+pub(crate) fn timed(line: &Line) -> Option<(Moment, Command)> {
     if let Trigger::At(at) = line.trigger { Some((at, line.command.clone())) } else { None }
 }
 
 /// The moment of the script's last command.
-pub fn last_command(run: &SharedRun) -> Moment {
+pub(crate) fn last_command(run: &SharedRun) -> Moment {
     let last = run.index().acts.last().and_then(|id| Some(run.get().trace().get(*id)?.moment));
     last.unwrap_or_default()
 }
 
 /// Of the requests that are going on at a moment, the step that ends last.
-pub fn open_request(run: &SharedRun, now: Moment) -> Option<&Step> {
+pub(crate) fn open_request(run: &SharedRun, now: Moment) -> Option<&Step> {
     let steps = &run.index().steps;
     steps.all()[steps.over(now)..].iter().rfind(|it| it.kind == Kind::Request && it.start <= now)
 }
 
 /// The start of the run, and of each step that waits for the results of those before it.
-pub fn boundaries(run: &SharedRun) -> Vec<Moment> {
+pub(crate) fn boundaries(run: &SharedRun) -> Vec<Moment> {
     let (index, mut all) = (run.index(), vec![Moment::default()]);
     for start in index.steps.all().iter().filter_map(|it| start(run, it)) {
         let last = all[all.len() - 1];
@@ -86,7 +87,7 @@ pub(crate) struct Turn {
 
 impl Turn {
     /// A turn that waits for all results.
-    pub fn patient(at: Moment) -> Turn {
+    pub(crate) fn patient(at: Moment) -> Turn {
         Turn { at, is_early: false }
     }
 }
@@ -114,7 +115,7 @@ pub(crate) fn interrupts_request(run: &SharedRun, at: Moment) -> bool {
 }
 
 /// When the commands between two boundaries have their results, if that is after the second.
-pub fn overrun(run: &SharedRun, from: Moment, next: Moment) -> Option<Moment> {
+pub(crate) fn overrun(run: &SharedRun, from: Moment, next: Moment) -> Option<Moment> {
     (result(run, from, next) > next).then(|| {
         // The later commands would change the result that they have to wait for.
         let mut script = run.get().script().clone();
@@ -125,7 +126,7 @@ pub fn overrun(run: &SharedRun, from: Moment, next: Moment) -> Option<Moment> {
 }
 
 /// When the commands of a step have had their effects, or else when the next command is given.
-pub fn end_of_turn(run: &SharedRun, step: &Step) -> Moment {
+pub(crate) fn end_of_turn(run: &SharedRun, step: &Step) -> Moment {
     let moment = |id: &EventId| Some(run.get().trace().get(*id)?.moment);
     let (rest, last) = (stops::step(run, step), step.commands.last());
     let Some(from) = step.commands.first().and_then(moment) else { return rest };
@@ -136,14 +137,14 @@ pub fn end_of_turn(run: &SharedRun, step: &Step) -> Moment {
 }
 
 /// The moment at which the script gives a request.
-pub fn request_moment(run: &SharedRun, request: RequestId) -> Option<Moment> {
+pub(crate) fn request_moment(run: &SharedRun, request: RequestId) -> Option<Moment> {
     let run = run.get();
     let line = run.script().lines.iter().find(|line| line.command.request() == Some(request))?;
     timed(line).map(|(at, _)| at)
 }
 
 /// The requests between the boundaries that follow their client's response for the same key.
-pub fn follow_ups(run: &SharedRun, boundaries: &[Moment]) -> Vec<RequestId> {
+pub(crate) fn follow_ups(run: &SharedRun, boundaries: &[Moment]) -> Vec<RequestId> {
     let (view, mut all) = (run.get().view_at(last_command(run)), Vec::new());
     for (at, command) in run.get().script().lines.iter().filter_map(timed) {
         if let Command::Operation(OperationCommand { request, key, .. }) = command
@@ -160,7 +161,7 @@ pub fn follow_ups(run: &SharedRun, boundaries: &[Moment]) -> Vec<RequestId> {
 }
 
 /// The key of a script's last request up to a moment.
-pub fn last_key(script: &Script, until: Moment) -> Option<Key> {
+pub(crate) fn last_key(script: &Script, until: Moment) -> Option<Key> {
     let is_past = |line: &&Line| matches!(line.trigger, Trigger::At(at) if at <= until);
     script.lines.iter().rev().filter(is_past).find_map(|line| match &line.command {
         Command::Operation(operation) => Some(operation.key.clone()),
@@ -169,7 +170,7 @@ pub fn last_key(script: &Script, until: Moment) -> Option<Key> {
 }
 
 /// The commands of the step with this index.
-pub fn commands(run: &SharedRun, index: usize) -> Vec<Command> {
+pub(crate) fn commands(run: &SharedRun, index: usize) -> Vec<Command> {
     let (step, run) = (run.index().steps.all().get(index), run.get());
     let own = step.into_iter().flat_map(|it| lines(run.trace(), it));
     own.map(|it| run.script().lines[it].command.clone()).collect()
@@ -188,7 +189,7 @@ pub fn neighbour(run: &SharedRun, index: usize, way: Way) -> Option<usize> {
 }
 
 /// The step that Back leads to: the last one that is over, unless the picture rests at its end.
-pub fn previous(run: &SharedRun, now: Moment, is_playing: bool) -> Option<usize> {
+pub(crate) fn previous(run: &SharedRun, now: Moment, is_playing: bool) -> Option<usize> {
     let steps = &run.index().steps;
     let over = &steps.all()[..steps.over(now)];
     let last = over.last().map(|it| it.end);
@@ -197,7 +198,7 @@ pub fn previous(run: &SharedRun, now: Moment, is_playing: bool) -> Option<usize>
 }
 
 /// The nearest event of a run, or of the one that it is compared with.
-pub fn nearest_event(
+pub(crate) fn nearest_event(
     run: &SharedRun,
     other: Option<&SharedRun>,
     now: Moment,
@@ -215,7 +216,7 @@ pub fn nearest_event(
 
 /// If the script has just given this command, the moment of its effects. Between two events the
 /// picture may not show them yet, and with the keyboard a list may report one choice twice.
-pub fn just_given(run: &SharedRun, now: Moment, command: &Command) -> Option<Moment> {
+pub(crate) fn just_given(run: &SharedRun, now: Moment, command: &Command) -> Option<Moment> {
     let (line, at) = {
         let run = run.get();
         let lines = run.script().lines.iter().enumerate();
@@ -231,7 +232,7 @@ pub fn just_given(run: &SharedRun, now: Moment, command: &Command) -> Option<Mom
 }
 
 /// The first line that gives a command after a moment.
-pub fn later_line(run: &SharedRun, at: Moment, command: &Command) -> Option<usize> {
+pub(crate) fn later_line(run: &SharedRun, at: Moment, command: &Command) -> Option<usize> {
     let is_later = |it: &Line| matches!(it.trigger, Trigger::At(later) if later > at);
     run.get().script().lines.iter().position(|it| is_later(it) && it.command == *command)
 }

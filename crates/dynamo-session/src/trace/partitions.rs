@@ -4,7 +4,8 @@ use std::rc::Rc;
 
 use dynamo_core::Key;
 use dynamo_sim::links::{Cuts, Links};
-use dynamo_sim::{Command, EventId, TraceEvent};
+use dynamo_sim::trace::EventId;
+use dynamo_sim::{Command, TraceEvent};
 
 /// Older partitions are forgotten, so that a script with thousands does not slow down drawing.
 const MOST_REMEMBERED: usize = 32;

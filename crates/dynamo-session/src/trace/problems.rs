@@ -1,10 +1,11 @@
 //! What goes wrong with a script, for notices: rejected commands, lines without effect, limits.
 
-use dynamo_sim::recorded::Recorded;
+use dynamo_sim::history::recorded::Recorded;
+use dynamo_sim::history::run::MAX_BYTES;
 use dynamo_sim::script::{MAX_TIME, printed_misreading};
-use dynamo_sim::timeline::MAX_BYTES;
+use dynamo_sim::trace::idle;
 use dynamo_sim::world::{Limit, MAX_RECORDS, MAX_WORK, Truncation};
-use dynamo_sim::{ParseError, Time, TraceEvent, english, idle, transcript};
+use dynamo_sim::{ParseError, Time, TraceEvent, english, transcript};
 
 use crate::trace::shared::SharedRun;
 use crate::words::{differs, text};
@@ -35,7 +36,7 @@ pub fn refusals(run: &SharedRun) -> Vec<RefusedLine> {
 }
 
 /// The lines that are refused in a changed run, and were not in the old one.
-pub fn newly_refused(old: &SharedRun, new: &SharedRun) -> Vec<RefusedLine> {
+pub(crate) fn newly_refused(old: &SharedRun, new: &SharedRun) -> Vec<RefusedLine> {
     let (known, mut refused) = (refusals(old), refusals(new));
     let (old, new) = (old.get(), new.get());
     let (before, after) = (&old.script().lines, &new.script().lines);
@@ -44,7 +45,7 @@ pub fn newly_refused(old: &SharedRun, new: &SharedRun) -> Vec<RefusedLine> {
 }
 
 /// Says why a command was refused.
-pub fn refused(refused: &RefusedLine) -> String {
+pub(crate) fn refused(refused: &RefusedLine) -> String {
     let RefusedLine { act, why, .. } = refused;
     format!("“{}” was rejected: {why}. Nothing has changed.", text(act))
 }
@@ -56,7 +57,7 @@ pub fn does_not_apply(refused: &RefusedLine) -> String {
 }
 
 /// Lists the commands that are refused because of an earlier one.
-pub fn no_longer_apply(acts: &[RefusedLine]) -> String {
+pub(crate) fn no_longer_apply(acts: &[RefusedLine]) -> String {
     const MOST: usize = 3;
     let act = |RefusedLine { act, why, .. }: &RefusedLine| format!("“{}”: {why}", text(act));
     let told = acts.iter().take(MOST).map(act).collect::<Vec<_>>().join("; ");
@@ -72,7 +73,7 @@ pub fn no_longer_apply(acts: &[RefusedLine]) -> String {
 }
 
 /// Lists the lines of a run that did nothing up to its horizon.
-pub fn did_nothing(run: &SharedRun) -> Option<String> {
+fn did_nothing(run: &SharedRun) -> Option<String> {
     const MOST: usize = 3;
     let run = run.get();
     let told = idle::idle(run.script(), run.trace(), run.script().horizon());
@@ -98,7 +99,7 @@ pub fn cut_short(run: &SharedRun) -> Option<String> {
 }
 
 /// Says that a script does not do what it says, and how to correct it.
-pub fn misread(error: &ParseError) -> String {
+pub(crate) fn misread(error: &ParseError) -> String {
     // A notice is plain text, so code is quoted.
     let error = error.to_string();
     let quoted =
@@ -108,7 +109,7 @@ pub fn misread(error: &ParseError) -> String {
 }
 
 /// The notice for a run that has just been opened, and whether it is an error.
-pub fn on_opening(run: &SharedRun, recorded: Option<&Recorded>) -> Option<(String, bool)> {
+pub(crate) fn on_opening(run: &SharedRun, recorded: Option<&Recorded>) -> Option<(String, bool)> {
     let misreading = || printed_misreading(run.get().script()).map(|error| misread(&error));
     // The author of a recorded run has seen which lines do nothing.
     cut_short(run).or_else(misreading).map(|text| (text, true)).or_else(|| match recorded {
@@ -118,7 +119,7 @@ pub fn on_opening(run: &SharedRun, recorded: Option<&Recorded>) -> Option<(Strin
 }
 
 /// Says why a run goes no further, and what to do.
-pub fn run_ends(run: &SharedRun) -> String {
+pub(crate) fn run_ends(run: &SharedRun) -> String {
     if is_overworked(run) {
         let end = run.known_until();
         return format!("The run reached the limit on work at {end}. Start a new run, or rewind.");

@@ -2,10 +2,11 @@
 //! unreachable first replica even if other primaries were healthy.
 
 use dynamo_core::{Fact, Strictness};
-use dynamo_sim::{EventId, Run, TraceEvent};
+use dynamo_sim::trace::EventId;
+use dynamo_sim::{Run, TraceEvent};
 
 /// The first forward that passes over the first replica to another primary, with a fallback at hand.
-pub fn first(run: &Run) -> Option<EventId> {
+pub(crate) fn first(run: &Run) -> Option<EventId> {
     let mut cursor = run.cursor();
     run.trace().iter().find_map(|(id, record)| {
         let TraceEvent::Noted {

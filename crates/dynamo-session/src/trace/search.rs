@@ -1,8 +1,8 @@
 //! Searches for an event, one slice of the run at a time, so that the user can stop it.
 
 use dynamo_core::Duration;
-use dynamo_sim::until::Condition;
-use dynamo_sim::{EventId, Moment, Time};
+use dynamo_sim::trace::{Condition, EventId};
+use dynamo_sim::{Moment, Time};
 
 use super::shared::SharedRun;
 
@@ -23,7 +23,7 @@ pub struct Search {
 }
 
 /// How far a search has come.
-pub enum Progress {
+pub(crate) enum Progress {
     /// The event happens at this time.
     Found(EventId, Time),
     /// It does not happen before this time.
@@ -40,7 +40,7 @@ impl Search {
     }
 
     /// Reads the records that have been simulated since the last call.
-    pub fn read_on(self, shared: &SharedRun) -> Progress {
+    pub(crate) fn read_on(self, shared: &SharedRun) -> Progress {
         let run = shared.get();
         let found = self.condition.first(run.trace(), self.read);
         match found.and_then(|id| Some((id, run.trace().get(id)?.moment.time))) {

@@ -6,17 +6,18 @@ use std::rc::{Rc, Weak};
 use dynamo_check::audit::Audit;
 use dynamo_check::audit::health::Health;
 use dynamo_core::{ClientId, Duration, Key};
-use dynamo_scene::Pick;
 use dynamo_scene::condition::Copies;
-use dynamo_scene::exchange::Exchange;
+use dynamo_scene::inspect::exchange::Exchange;
 use dynamo_scene::overview::{Mode, Overview, Placement, Rumour};
+use dynamo_scene::pick::Pick;
 use dynamo_scene::steps::obstacles::one_sided;
 use dynamo_scene::steps::{self, Caption, Ending, Kind, Repair};
 use dynamo_sim::history::admission::Admission;
-use dynamo_sim::trace::{EVENT_WORK, Refused};
+use dynamo_sim::script::MAX_TIME;
+use dynamo_sim::trace::{EVENT_WORK, EventId, Refused};
 use dynamo_sim::view::Labels;
 use dynamo_sim::world::{MAX_RECORDS, MAX_WORK};
-use dynamo_sim::{Command, EventId, Moment, Run, Script, Time, View, script::MAX_TIME};
+use dynamo_sim::{Command, Moment, Run, Script, Time, View};
 
 use crate::trace::index::{LogRow, RunIndex};
 
@@ -76,7 +77,7 @@ impl SharedRun {
     }
 
     /// The same run with one more command.
-    pub fn with_command(&self, at: Moment, command: Command) -> Self {
+    pub(crate) fn with_command(&self, at: Moment, command: Command) -> Self {
         let common = self.get().trace().count_before(at);
         let mut run = self.get().until_act(at, command);
         let end = self.get().known_until().max(run.script().horizon());
@@ -134,7 +135,7 @@ impl SharedRun {
     }
 
     /// Plays a script up to its horizon, and on to this time if that is later.
-    pub fn play_beyond(script: Script, time: Time) -> Self {
+    pub(crate) fn play_beyond(script: Script, time: Time) -> Self {
         let time = time.max(script.horizon());
         let (mut run, mut index) = (Run::begin(script), RunIndex::default());
         index.follow(&mut run, time, u64::MAX);
@@ -150,7 +151,7 @@ impl SharedRun {
     }
 
     /// Whether it has yet to be played up to its horizon.
-    pub fn is_partial(&self) -> bool {
+    pub(crate) fn is_partial(&self) -> bool {
         self.known_until() < self.horizon().min(self.limit())
     }
 
@@ -167,7 +168,7 @@ impl SharedRun {
     }
 
     /// Plays on towards a time, by about this much work at most.
-    pub fn towards(self, time: Time, work: u64) -> Self {
+    pub(crate) fn towards(self, time: Time, work: u64) -> Self {
         let mut index = RunIndex::clone(&self.index);
         index.follow(&mut self.run.borrow_mut(), time, work);
         SharedRun { index: Rc::new(index), ..self }
@@ -211,7 +212,7 @@ impl SharedRun {
     }
 
     /// Why the simulator would refuse one of these commands for the cluster at a moment.
-    pub fn refusal(&self, at: Moment, commands: &[Command]) -> Option<Refused> {
+    pub(crate) fn refusal(&self, at: Moment, commands: &[Command]) -> Option<Refused> {
         let (changes, now) = (&self.index.cluster_changes, self.events_at(at));
         let past = &changes[..changes.partition_point(|id| (id.0 as usize) < now)];
         let records = past.last().map_or(0, |id| id.0 as usize + 1);
@@ -225,7 +226,7 @@ impl SharedRun {
     }
 
     /// Passes what a mode is drawn from to a function. One key needs only the view.
-    pub fn with_overview(
+    pub(crate) fn with_overview(
         &self,
         mode: Mode,
         view: &View,
@@ -304,7 +305,7 @@ impl SharedRun {
     }
 
     /// The record whose caption describes the motion at a moment.
-    pub fn playing_caption(&self, now: Moment) -> Option<EventId> {
+    pub(crate) fn playing_caption(&self, now: Moment) -> Option<EventId> {
         let steps = &self.index.steps;
         let passage = steps.passage(now).map(|passage| passage.record);
         passage.or_else(|| steps.recent(now, self.events_at(now)).next())
@@ -323,7 +324,7 @@ impl SharedRun {
     }
 
     /// The search that repairs a key, or else the first. Playback and the Merkle view both show it.
-    pub fn drawn_search(&self, searches: &[Repair], key: Option<&Key>) -> Option<Repair> {
+    pub(crate) fn drawn_search(&self, searches: &[Repair], key: Option<&Key>) -> Option<Repair> {
         let run = self.get();
         let repairs_key = |search: &&Repair| {
             let sent = self.exchange(search).into_iter().flat_map(|exchange| exchange.sent);
@@ -392,7 +393,7 @@ impl SharedRun {
 
     /// Under live traffic, simulates and audits what [`SharedRun::known_to`] will need next. Called
     /// at every frame, it spreads work that would otherwise stall one frame in each second.
-    pub fn work_ahead(&self, time: Time) {
+    pub(crate) fn work_ahead(&self, time: Time) {
         if self.index.loads.is_live(Moment::at(time))
             && let Ok(mut run) = self.run.try_borrow_mut()
         {
@@ -408,7 +409,7 @@ impl SharedRun {
     }
 
     /// Whether it is known to begin with so many records of another run.
-    pub fn continues(&self, earlier: &Self, records: usize) -> bool {
+    pub(crate) fn continues(&self, earlier: &Self, records: usize) -> bool {
         let (origin, common) = &self.origin;
         self.is_same_run(earlier)
             || origin.as_ptr() == Rc::as_ptr(&earlier.run) && records <= *common

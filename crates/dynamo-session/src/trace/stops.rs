@@ -3,20 +3,20 @@
 
 mod awaited;
 mod effects;
-pub mod script;
+pub(crate) mod script;
 
 use dynamo_core::{ClientId, Duration};
 use dynamo_lessons::{Act, End, Event, Lesson, ViewOption};
 use dynamo_scene::overview::Mode;
 use dynamo_scene::steps::{Step, explanation};
 use dynamo_sim::explain::Question;
-use dynamo_sim::trace::Access;
-use dynamo_sim::{EventId, Moment, Run, Time, View, hold};
+use dynamo_sim::trace::{Access, EventId};
+use dynamo_sim::{Moment, Run, Time, View, hold};
 
 use crate::trace::shared::SharedRun;
 use crate::trace::{cluster, rerouted};
-pub use awaited::Awaited;
-pub use effects::instant;
+pub(crate) use awaited::Awaited;
+pub(crate) use effects::instant;
 use effects::{LONGEST, QUIET, first, follow_requests, hides_data_loss, last_step, repaired};
 
 /// The longest wait for hinted handoff and the failure detector after a recovery.
@@ -95,17 +95,17 @@ impl Stop {
     }
 
     /// The same as a stage of a compound action.
-    pub fn hurried(self) -> Stop {
+    pub(crate) fn hurried(self) -> Stop {
         Stop { pace: self.pace.max(COMPOUND_PACE), ..self }
     }
 
     /// Whether it includes a membership change.
-    pub fn changes_membership(&self) -> bool {
+    pub(crate) fn changes_membership(&self) -> bool {
         self.awaited.changes.is_some()
     }
 
     /// The end of everything that is unfinished at a moment.
-    pub fn unfinished(run: &mut SharedRun, now: Moment) -> Stop {
+    pub(crate) fn unfinished(run: &mut SharedRun, now: Moment) -> Stop {
         *run = run.clone().known_to(now.time);
         let awaited = Awaited::unfinished(&run.get().view_at(now));
         Stop::result(run, now, awaited)
@@ -118,7 +118,7 @@ impl Stop {
     }
 
     /// The same stop, but before the script's next command, which would replace the user's result.
-    pub fn before_next_command(self, run: &SharedRun, now: Moment) -> Stop {
+    pub(crate) fn before_next_command(self, run: &SharedRun, now: Moment) -> Stop {
         let (acts, run) = (&run.index().acts, run.get());
         let mut times = acts.iter().filter_map(|id| Some(run.trace().get(*id)?.moment.time));
         let Some(next) = times.find(|time| *time > now.time) else { return self };
@@ -166,7 +166,7 @@ fn written(run: &SharedRun, from: Moment) -> Option<Moment> {
 }
 
 /// When a client has the response to the last request that the script gave it.
-pub fn response(run: &SharedRun, view: &View, client: ClientId) -> Moment {
+pub(crate) fn response(run: &SharedRun, view: &View, client: ClientId) -> Moment {
     let own =
         view.under_way.iter().filter(|it| it.client == client && run.index().is_scripted(**it));
     match &own.copied().collect::<Vec<_>>()[..] {
@@ -176,12 +176,12 @@ pub fn response(run: &SharedRun, view: &View, client: ClientId) -> Moment {
 }
 
 /// The still picture of a step.
-pub fn step(run: &SharedRun, step: &Step) -> Moment {
+pub(crate) fn step(run: &SharedRun, step: &Step) -> Moment {
     run.index().steps.rest(step)
 }
 
 /// For each step of a lesson, the moment at which it is over and the event that it waits for.
-pub fn lesson(lesson: &Lesson) -> Vec<(Moment, Option<EventId>)> {
+pub(crate) fn lesson(lesson: &Lesson) -> Vec<(Moment, Option<EventId>)> {
     let shared = SharedRun::new(Run::new(lesson.script.clone()));
     let (mut count, mut last, mut event) = (0, shared.start(), None);
     let run = shared.get();
@@ -221,25 +221,25 @@ pub fn lesson(lesson: &Lesson) -> Vec<(Moment, Option<EventId>)> {
 }
 
 /// The end of an exercise's solution, which has reached its goal at this moment.
-pub fn solution(run: &SharedRun, reached: Moment) -> Moment {
+pub(crate) fn solution(run: &SharedRun, reached: Moment) -> Moment {
     run.index().steps.result(reached, SOLUTION_SETTLES)
 }
 
 /// The moment that an explanation is about.
-pub fn explanation(run: &SharedRun, question: &Question) -> Option<Moment> {
+pub(crate) fn explanation(run: &SharedRun, question: &Question) -> Option<Moment> {
     let moment = explanation::moment(&run.get(), run.index().steps.all(), question)?;
     Some(moment.max(run.start()))
 }
 
 /// The end of the run, if playback reaches it between two times: the script's horizon, unless
 /// playback goes on beyond it, or else the limit of a run's length.
-pub fn end_of_run(run: &SharedRun, from: Time, to: Time, goes_on: bool) -> Option<Time> {
+pub(crate) fn end_of_run(run: &SharedRun, from: Time, to: Time, goes_on: bool) -> Option<Time> {
     let horizon = Some(run.horizon()).filter(|horizon| !goes_on && from < *horizon);
     horizon.into_iter().chain([run.limit()]).find(|end| to >= *end)
 }
 
 /// Whether a request still has effects after the moment of a view, such as a write to a fallback.
-pub fn has_open_requests(run: &SharedRun, view: &View) -> bool {
+pub(crate) fn has_open_requests(run: &SharedRun, view: &View) -> bool {
     let requests = Awaited::unfinished(view).requests;
     follow_requests(&mut run.clone(), view.moment, &requests).1 > view.moment
 }

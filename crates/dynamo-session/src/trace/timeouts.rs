@@ -1,7 +1,8 @@
 //! Finds timeouts that fit the network of a setup, before a run shows that they do not.
 
 use dynamo_core::Duration;
-use dynamo_sim::{Seed, Setup};
+use dynamo_sim::Setup;
+use dynamo_sim::chance::Seed;
 
 /// How many round trips are drawn.
 const SAMPLES: usize = 200;

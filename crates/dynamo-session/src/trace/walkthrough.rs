@@ -24,8 +24,8 @@ use dynamo_core::{Endpoint, NodeId, RequestId, Timer};
 use dynamo_scene::stage::{Counted, Quorums};
 use dynamo_scene::steps::explanation::delay::Delay;
 use dynamo_sim::account::{Account, Attempt, Claim, End, Origin, Statement};
-use dynamo_sim::trace::Started;
-use dynamo_sim::{EventId, Moment, Trace, View};
+use dynamo_sim::trace::{EventId, Started, Trace};
+use dynamo_sim::{Moment, View};
 
 use crate::trace::shared::SharedRun;
 use line::Chips;

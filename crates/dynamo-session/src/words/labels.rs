@@ -45,7 +45,7 @@ pub fn command(name: &str) -> &str {
 }
 
 /// The label of a command in a node's menu, where its argument is fixed.
-pub fn menu_item(name: &str, argument: &str) -> String {
+pub(crate) fn menu_item(name: &str, argument: &str) -> String {
     match (name, argument) {
         ("slow", "1") => "Restore normal speed".into(),
         ("slow", factor) => format!("Make it {factor}× slower"),

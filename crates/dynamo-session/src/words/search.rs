@@ -1,7 +1,7 @@
 //! Texts for the search for a counterexample.
 
-use dynamo_core::Quorum;
-use dynamo_lab::Goal;
+use dynamo_core::quorum::Quorum;
+use dynamo_lab::goal::Goal;
 use dynamo_sim::english;
 use dynamo_sim::swarm::FaultKind;
 

@@ -3,8 +3,8 @@
 use dynamo_scene::words::instant;
 use dynamo_scene::words::until::until;
 use dynamo_sim::Time;
+use dynamo_sim::trace::Condition;
 use dynamo_sim::transcript::Row;
-use dynamo_sim::until::Condition;
 
 /// Says that the event must involve this node.
 pub fn with_node(node: impl std::fmt::Display) -> String {
@@ -23,7 +23,7 @@ pub fn searching(known: Time, bound: Time) -> String {
 }
 
 /// Says that the event has happened.
-pub fn reached(condition: &Condition, at: Time, row: Option<&Row>) -> String {
+pub(crate) fn reached(condition: &Condition, at: Time, row: Option<&Row>) -> String {
     let event = row.map(|row| format!(" ({} {})", super::who(&row.who), row.what));
     format!(
         "{at}: {condition}{event}.",
@@ -34,7 +34,7 @@ pub fn reached(condition: &Condition, at: Time, row: Option<&Row>) -> String {
 }
 
 /// Says that the event did not happen before the end of the search.
-pub fn not_before(condition: &Condition, bound: Time) -> String {
+pub(crate) fn not_before(condition: &Condition, bound: Time) -> String {
     format!(
         "No match for “{}” up to {}. Press “Run” to search further.",
         said(condition),

@@ -1,7 +1,7 @@
 //! What a viewer sees of an action, frame by frame. No clock is involved.
 
-use dynamo_scene::Item;
 use dynamo_scene::layout::Size;
+use dynamo_scene::shape::Item;
 use dynamo_session::session::{Action, Clock, Session};
 use dynamo_session::shown::sight::{Frame, Sight};
 use dynamo_sim::Time;

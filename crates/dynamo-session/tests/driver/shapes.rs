@@ -2,8 +2,7 @@
 
 use dynamo_core::{Key, NodeId};
 use dynamo_scene::layout::Size;
-use dynamo_scene::shape::{Anchor, Point};
-use dynamo_scene::{Item, Shape};
+use dynamo_scene::shape::{Anchor, Item, Point, Shape};
 use dynamo_session::session::Session;
 use dynamo_session::shown::sight::{Frame, Sight};
 

@@ -3,8 +3,9 @@
 use dynamo_session::selection::why::{self, Story, Subject};
 use dynamo_session::trace::shared::SharedRun;
 use dynamo_session::trace::walkthrough::Step;
+use dynamo_sim::View;
 use dynamo_sim::explain::Question;
-use dynamo_sim::{EventId, View};
+use dynamo_sim::trace::EventId;
 
 /// The opening sentence for a result, then each line after the title of its step. A story also has
 /// the captions of its requests.

@@ -2,13 +2,15 @@
 
 use dynamo_core::Duration;
 use dynamo_scene::layout::Size;
-use dynamo_scene::{Item, Pick, Touch};
+use dynamo_scene::pick::Pick;
+use dynamo_scene::shape::{Item, Touch};
 use dynamo_session::course::study::{Reader, Study};
 use dynamo_session::selection::Mode;
 use dynamo_session::session::{Action, Clock, Input, Navigate, Select, Session, Touring};
 use dynamo_session::shown::sight::{Frame, Sight};
 use dynamo_session::tour::chapter::Chapter;
-use dynamo_sim::{EventId, Script};
+use dynamo_sim::Script;
+use dynamo_sim::trace::EventId;
 
 use super::{END, HANDOFF, messages};
 

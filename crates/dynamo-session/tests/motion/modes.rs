@@ -2,8 +2,7 @@
 
 use dynamo_core::{Message, NodeId};
 use dynamo_lessons::Tab;
-use dynamo_scene::Layer;
-use dynamo_scene::stage::Trail;
+use dynamo_scene::stage::{Layer, Trail};
 use dynamo_session::commands::merkle::MerkleStep;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::selection::Mode;

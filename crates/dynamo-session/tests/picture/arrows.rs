@@ -1,8 +1,7 @@
 //! Lines that meet at one node can be told apart.
 
 use dynamo_scene::layout::Size;
-use dynamo_scene::shape::Point;
-use dynamo_scene::{Item, Shape};
+use dynamo_scene::shape::{Item, Point, Shape};
 use dynamo_session::shown::sight::{Frame, Sight};
 
 use crate::integration::driver::shapes::has;

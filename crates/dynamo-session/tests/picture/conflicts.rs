@@ -1,7 +1,8 @@
 //! A still picture tells a conflict, its merge and what last write wins discarded.
 
 use crate::integration::driver;
-use dynamo_check::{Summary, report};
+use dynamo_check::report;
+use dynamo_check::summary::Summary;
 use dynamo_scene::layout::Size;
 use dynamo_session::selection::why;
 use dynamo_session::session::{Navigate, Playback, Session};

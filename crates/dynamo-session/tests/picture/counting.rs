@@ -1,10 +1,12 @@
 //! Counting the nodes that are up predicts free play, as it does in a textbook's exercise.
 
-use dynamo_core::{Quorum, Strictness};
+use dynamo_core::Strictness;
+use dynamo_core::quorum::Quorum;
 use dynamo_session::session::Session;
 use dynamo_session::tour::chapter::free_play;
+use dynamo_sim::chance::Seed;
 use dynamo_sim::trace::{Doubt, Ended};
-use dynamo_sim::{Run, Script, Seed};
+use dynamo_sim::{Run, Script};
 
 use crate::integration::driver::{after, command, view};
 use itertools::{Itertools, iproduct};

@@ -4,12 +4,14 @@
 //! That always holds for up to six evenly spaced nodes. `--nocapture` prints the share for the rest,
 //! and `STATES=FOLDER` saves each picture with its faults and its script.
 
-use dynamo_core::{Key, Subject};
+use dynamo_core::Key;
+use dynamo_core::id::Subject;
 use dynamo_scene::layout::Size;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::session::{Action, Input, Select, Session};
 use dynamo_session::shown::sight::{Frame, Sight};
-use dynamo_sim::{EventId, TraceEvent, View};
+use dynamo_sim::trace::EventId;
+use dynamo_sim::{TraceEvent, View};
 
 use super::shapes::Picture;
 use crate::integration::driver::checks::geometry::{faults, save};

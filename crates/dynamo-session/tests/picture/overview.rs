@@ -8,9 +8,9 @@ use std::f64::consts::TAU;
 use dynamo_core::{Key, Message, NodeId, Store};
 use dynamo_scene::condition::{Copies, has_departed};
 use dynamo_scene::layout::{Size, angle_of};
+use dynamo_scene::pick::Pick;
 use dynamo_scene::replicas::{Role, Status, statuses};
-use dynamo_scene::shape::Point;
-use dynamo_scene::{Item, Pick, Shape};
+use dynamo_scene::shape::{Item, Point, Shape};
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::selection::Mode;
 use dynamo_session::session::{Action, Input, Navigate, Select, Session};
@@ -139,7 +139,7 @@ fn check_keys(view: &View, picture: &Picture) {
         assert_eq!(shown, expected(view, key), "{key}");
         claimed += shown.len();
         if view.ring.partitions().len() == view.ring.members().len() {
-            let drawn = dynamo_core::Position((angle / TAU * 2_f64.powi(128)) as u128);
+            let drawn = dynamo_core::ring::Position((angle / TAU * 2_f64.powi(128)) as u128);
             let [drawn, exact] =
                 [drawn, view.ring.position(key)].map(|it| view.ring.partition_of(it));
             assert_eq!(drawn, exact, "{key} is drawn beside another range");
@@ -439,7 +439,7 @@ fn only_a_message_that_adds_data_looks_like_a_move() {
         let items = [Mode::Key, Mode::Keys]
             .map(|it| picture(&session.paused_at(moment), it, SIZES[0]).items);
         let receiver = |line: &Item| {
-            let sent = dynamo_sim::EventId(line.id.split('.').nth(1)?.parse().ok()?);
+            let sent = dynamo_sim::trace::EventId(line.id.split('.').nth(1)?.parse().ok()?);
             Some(run.get().trace().message(sent)?.0.to.to_string())
         };
         let carries_data = |it: &&Item| has(it, "way") && !has(it, "plain");

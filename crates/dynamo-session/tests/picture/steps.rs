@@ -4,9 +4,10 @@
 use std::collections::BTreeSet;
 
 use dynamo_core::{Endpoint, Key, NodeId, Versions};
+use dynamo_scene::pick::Pick;
+use dynamo_scene::shape::Item;
 use dynamo_scene::steps::Step;
 use dynamo_scene::words::Names;
-use dynamo_scene::{Item, Pick};
 use dynamo_session::selection::Mode;
 use dynamo_session::session::{Navigate, Playback, Select, Session};
 use dynamo_session::shown::sight::{Frame, Sight};
@@ -71,7 +72,8 @@ impl Still<'_> {
         let run = self.session.document.run.get();
         self.items.iter().any(|item| {
             let id = item.id.strip_prefix("path.").or(item.id.strip_prefix("way."));
-            let sent = id.and_then(|it| run.trace().message(dynamo_sim::EventId(it.parse().ok()?)));
+            let sent =
+                id.and_then(|it| run.trace().message(dynamo_sim::trace::EventId(it.parse().ok()?)));
             sent.is_some_and(|(name, _)| (name.from, name.to) == (from, to))
         })
     }

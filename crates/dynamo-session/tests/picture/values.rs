@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use dynamo_core::Key;
-use dynamo_scene::Item;
 use dynamo_scene::layout::Size;
+use dynamo_scene::shape::Item;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::session::Action;
 use dynamo_session::shown::sight::{Frame, Sight};

@@ -1,7 +1,7 @@
 //! Seeded clicks that open, turn and close layers.
 
 use dynamo_core::{NodeId, RequestId};
-use dynamo_scene::Pick;
+use dynamo_scene::pick::Pick;
 use dynamo_session::commands::premise::choices::menu;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::merge::unmerged;
@@ -10,8 +10,9 @@ use dynamo_session::selection::topic::Topic;
 use dynamo_session::selection::why;
 use dynamo_session::session::{Action, Explain, Merge, Replaying, Select, Session};
 use dynamo_session::trace::order::Way;
+use dynamo_sim::TraceEvent;
 use dynamo_sim::explain::Question;
-use dynamo_sim::{EventId, TraceEvent};
+use dynamo_sim::trace::EventId;
 
 use crate::integration::driver::{Dice, after, clicked, command, key, view};
 

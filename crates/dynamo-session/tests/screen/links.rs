@@ -72,7 +72,7 @@ fn an_explanation_of_the_second_run_of_a_comparison_comes_back() {
     let other = compared.document.comparison.clone().expect("a second run").run;
     let is_result =
         |id: &_| dynamo_session::trace::asked::result(&other, &Question::Event(*id)).is_some();
-    let result = (0..).map(dynamo_sim::EventId).find(is_result).expect("a result");
+    let result = (0..).map(dynamo_sim::trace::EventId).find(is_result).expect("a result");
     let why = compared.reduce(Explain::WhyInOther(result)).reduce(Explain::Step(2));
     let again = reloaded(&why);
     assert_eq!(again.pictured_variant(), Some(Variant::Quorum(1, 1)));

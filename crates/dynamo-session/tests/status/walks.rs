@@ -1,11 +1,12 @@
 //! After random clicks, "Recover all" leads back, and the status agrees with the convergence check.
 
-use dynamo_check::CheckCursor;
+use dynamo_check::cursor::CheckCursor;
 use dynamo_core::Duration;
 use dynamo_session::selection::Mode;
 use dynamo_session::session::{Action, Playback, Select, Session};
 use dynamo_session::status::Concern;
-use dynamo_sim::{Command, Moment, Status, Wait};
+use dynamo_sim::trace::Wait;
+use dynamo_sim::{Command, Moment, Status};
 
 use super::at_rest::{PHONE, texts};
 use super::{RECOVER, TRAFFIC, status};

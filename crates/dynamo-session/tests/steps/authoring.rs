@@ -8,7 +8,7 @@ use dynamo_session::files::opening;
 use dynamo_session::selection::Mode;
 use dynamo_session::selection::look::Look;
 use dynamo_session::session::{Action, Navigate, Playback, Session};
-use dynamo_sim::Seed;
+use dynamo_sim::chance::Seed;
 
 use crate::integration::driver::{after, clicked, command, labels};
 

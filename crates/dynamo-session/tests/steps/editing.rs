@@ -7,9 +7,11 @@ use dynamo_session::session::{
     Action, Branching, Clock, Input, Navigate, Playback, Select, Session,
 };
 use dynamo_session::trace::order::Way;
-use dynamo_sim::{Command, Place, Seed};
+use dynamo_sim::Command;
+use dynamo_sim::chance::Seed;
+use dynamo_sim::history::Place;
+use dynamo_sim::history::link::Link;
 
-use super::Link;
 use crate::integration::driver::{after, caption, clicked, command, labels, opened};
 
 #[test]

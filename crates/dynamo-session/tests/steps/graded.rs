@@ -8,7 +8,7 @@ use dynamo_session::course::task::Task;
 use dynamo_session::files::opening;
 use dynamo_session::session::{Action, Navigate, Playback, Session};
 use dynamo_session::trace::order::Way;
-use dynamo_sim::Saved;
+use dynamo_sim::history::Saved;
 
 use super::editing::captioned;
 use crate::integration::driver::{after, clicked, command, opened};

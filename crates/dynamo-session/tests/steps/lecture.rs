@@ -12,7 +12,7 @@ use dynamo_session::files::opening;
 use dynamo_session::session::{Action, Branching, Navigate, Playback, Presenting, Session};
 use dynamo_session::shown::cover;
 use dynamo_session::trace::order::Way;
-use dynamo_sim::Place;
+use dynamo_sim::history::Place;
 
 use super::editing::captioned;
 use super::lessons;

@@ -6,7 +6,7 @@ use dynamo_samples::samples;
 use dynamo_session::course::outline::Outline;
 use dynamo_session::selection::look::Look;
 use dynamo_session::trace::shared::SharedRun;
-use dynamo_sim::Saved;
+use dynamo_sim::history::Saved;
 
 fn markdown(run: &SharedRun) -> String {
     Outline::of(run, Look::default()).markdown(run)

@@ -2,7 +2,7 @@
 
 use dynamo_check::audit::health::Outcome;
 use dynamo_core::NodeId;
-use dynamo_scene::Pick;
+use dynamo_scene::pick::Pick;
 use dynamo_scene::steps::explanation::delay;
 use dynamo_session::commands::premise::Premise;
 use dynamo_session::commands::premise::choices::{Choice, menu};

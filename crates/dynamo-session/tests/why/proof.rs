@@ -8,9 +8,10 @@ use dynamo_session::tour::chapter::free_play;
 use dynamo_session::trace::shared::SharedRun;
 use dynamo_session::trace::walkthrough::Walkthrough;
 use dynamo_sim::account::Account;
+use dynamo_sim::chance::Seed;
 use dynamo_sim::explain::Question;
 use dynamo_sim::trace::Ended;
-use dynamo_sim::{Command, Moment, Seed, Setup, View};
+use dynamo_sim::{Command, Moment, Setup, View};
 
 use crate::integration::driver::first_clicks::Click;
 use crate::integration::driver::{Case, Dice, after, command, script, view};

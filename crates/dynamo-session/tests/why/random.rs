@@ -2,15 +2,17 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use dynamo_core::id::Subject;
+use dynamo_core::message::MessageName;
+use dynamo_core::ring::Replica;
 use dynamo_core::{
-    Endpoint, Fact, Message, MessageName, NodeId, Operation, Outcome, Replica, RequestId, Store,
-    Subject, Versioning, Versions,
+    Endpoint, Fact, Message, NodeId, Operation, Outcome, RequestId, Store, Versioning, Versions,
 };
 use dynamo_scene::steps::noted;
 use dynamo_session::trace::shared::SharedRun;
 use dynamo_session::trace::walkthrough::{Line, Part, State, Step, Walkthrough};
-use dynamo_sim::trace::{Access, Ended};
-use dynamo_sim::{EventId, Moment, Trace, TraceEvent, View};
+use dynamo_sim::trace::{Access, Ended, EventId, Trace};
+use dynamo_sim::{Moment, TraceEvent, View};
 
 use crate::integration::driver::{Case, runs};
 
@@ -87,7 +89,7 @@ fn read(all: &mut BTreeMap<RequestId, Facts>, trace: &Trace, id: EventId) -> Opt
             }
             (by, Fact::Refuses { request, .. }) => all.get_mut(request)?.coordinators.push(by),
             (_, Fact::StandsIn { request, fallback, missing }) => {
-                let role = dynamo_core::Role::Fallback { missing: *missing };
+                let role = dynamo_core::ring::Role::Fallback { missing: *missing };
                 all.get_mut(request)?.chosen.push(Replica { node: *fallback, role });
             }
             (_, Fact::QuorumMet { request, .. }) => all.get_mut(request)?.verdict = Some(id),

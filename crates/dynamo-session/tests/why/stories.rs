@@ -9,8 +9,8 @@ use dynamo_session::selection::why::Story;
 use dynamo_session::trace::shared::SharedRun;
 use dynamo_session::trace::walkthrough::{Line, Part, Step};
 use dynamo_sim::explain::Question;
-use dynamo_sim::trace::{Access, DiskFault, Ended};
-use dynamo_sim::{EventId, Moment, TraceEvent, View};
+use dynamo_sim::trace::{Access, DiskFault, Ended, EventId};
+use dynamo_sim::{Moment, TraceEvent, View};
 
 use crate::integration::answers::assert_says;
 use crate::integration::driver::{Case, runs};

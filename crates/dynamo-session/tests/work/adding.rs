@@ -7,7 +7,7 @@ use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Action, Branching, Input, Navigate, Playback, Select, Session};
 use dynamo_session::storage::library::{Scope, Storage};
 use dynamo_session::storage::workspace::Arrival;
-use dynamo_sim::Place;
+use dynamo_sim::history::Place;
 
 use super::browser::Tab;
 use super::lecture::{PRESENT, week};

@@ -8,7 +8,7 @@ use dynamo_session::course::study::Reader;
 use dynamo_session::session::{Action, Playback, Session};
 use dynamo_session::storage::homework::Note;
 use dynamo_session::storage::workspace::Arrival;
-use dynamo_sim::Place;
+use dynamo_sim::history::Place;
 
 use super::browser::{Fake, Tab};
 use super::lecture::{NEXT, PRESENT, SOLUTION, week};

@@ -8,7 +8,7 @@ use dynamo_session::files::{opened, opening};
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Action, Navigate, Session};
 use dynamo_session::storage::workspace::{Arrival, file};
-use dynamo_sim::Saved;
+use dynamo_sim::history::Saved;
 
 use super::browser::{Tab, show_me};
 use super::{EXAMPLE, PUT, branched};

@@ -7,7 +7,8 @@ use dynamo_session::course::study::Study;
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Action, Branching, Navigate, Playback, Select, Session};
 use dynamo_session::trace::order::Way;
-use dynamo_sim::{Place, Saved, Script, Tree};
+use dynamo_sim::Script;
+use dynamo_sim::history::{Place, Saved, Tree};
 
 /// The text of each branch, by its name.
 pub type Version = BTreeMap<String, String>;

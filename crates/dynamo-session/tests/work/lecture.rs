@@ -11,7 +11,7 @@ use dynamo_session::session::{
 use dynamo_session::shown::sight::{Frame, Sight};
 use dynamo_session::trace::order::Way;
 use dynamo_session::{address, files};
-use dynamo_sim::Place;
+use dynamo_sim::history::Place;
 
 use super::browser::Tab;
 use crate::integration::driver::{after, after_all, caption, labels, script};
@@ -109,7 +109,10 @@ fn a_fault_in_a_presented_run_is_not_stored() {
 #[test]
 fn a_reload_while_presenting_returns_to_the_document() {
     let mut tab = Tab::first();
-    tab.command(super::PUT).title("Week").act(PRESENT).reload(super::Arrival::Reload);
+    tab.command(super::PUT)
+        .title("Week")
+        .act(PRESENT)
+        .reload(dynamo_session::storage::workspace::Arrival::Reload);
     let stored = kept(tab.command("crash n2"));
     assert!(matches!(&stored[..], [only] if only.contains("crash n2")), "{stored:?}");
 }
@@ -235,7 +238,7 @@ fn an_answer_has_to_be_checked_only_while_its_step_has_another_result() {
 fn an_exported_partition_has_no_button() {
     let session = week().session.reduce(Playback::GoTo(1));
     let sight = Sight::of(&session, session.playhead());
-    let heals = |items: Vec<dynamo_scene::Item>| format!("{items:?}").contains("Heal");
+    let heals = |items: Vec<dynamo_scene::shape::Item>| format!("{items:?}").contains("Heal");
     assert!(heals(sight.items(Frame::default())) && !heals(sight.exported()));
 }
 

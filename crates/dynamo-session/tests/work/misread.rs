@@ -3,7 +3,7 @@
 use dynamo_session::files::applying;
 use dynamo_session::session::Navigate;
 use dynamo_sim::Script;
-use dynamo_sim::link::Link;
+use dynamo_sim::history::link::Link;
 
 use super::browser::Tab;
 

@@ -17,7 +17,8 @@ use dynamo_session::storage::library::{Listed, Status};
 use dynamo_session::storage::workspace::Arrival;
 use dynamo_session::tour::famous::SLOPPY_AGAINST_STRICT;
 use dynamo_session::trace::order::Way;
-use dynamo_sim::{Place, Seed};
+use dynamo_sim::chance::Seed;
+use dynamo_sim::history::Place;
 
 use super::browser::{Tab, show_me};
 use super::edits::{Version, assert_effect, edit, of_file, seen};

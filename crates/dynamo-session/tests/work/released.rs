@@ -6,8 +6,8 @@ use dynamo_session::address::options::with_options;
 use dynamo_session::session::{Branching, Session};
 use dynamo_session::storage::library::{Scope, Storage};
 use dynamo_session::storage::workspace::Arrival;
-use dynamo_sim::Place;
-use dynamo_sim::link::Link;
+use dynamo_sim::history::Place;
+use dynamo_sim::history::link::Link;
 use serde_json::Value;
 
 use super::browser::{Fake, Tab};

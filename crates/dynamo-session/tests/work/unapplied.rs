@@ -7,7 +7,7 @@ use dynamo_session::session::{Action, Branching, Navigate, Playback, Presenting,
 use dynamo_session::storage::library::{Scope, Storage};
 use dynamo_session::storage::workspace::Arrival;
 use dynamo_session::trace::order::Way;
-use dynamo_sim::Place;
+use dynamo_sim::history::Place;
 
 use super::browser::{Fake, Tab};
 use super::edits::edit;

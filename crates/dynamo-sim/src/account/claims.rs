@@ -1,7 +1,9 @@
 //! Everything that can be said about the course of a request. `words.rs` words each claim, and the
 //! test of statements checks each against the trace. Both match them exhaustively.
 
-use dynamo_core::{Change, Duration, Endpoint, MessageKind, NodeId, Refusal};
+use dynamo_core::effect::Refusal;
+use dynamo_core::message::MessageKind;
+use dynamo_core::{Change, Duration, Endpoint, NodeId};
 
 use crate::trace::{EventId, Loss};
 

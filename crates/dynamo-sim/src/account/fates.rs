@@ -1,7 +1,8 @@
 //! What became of a message, and why a node had not responded. `None` means that the trace shows no
 //! reason.
 
-use dynamo_core::{Endpoint, MessageKind, MessageName, NodeId};
+use dynamo_core::message::{MessageKind, MessageName};
+use dynamo_core::{Endpoint, NodeId};
 
 use super::past::Past;
 use super::progress::is_pending;

@@ -1,8 +1,11 @@
 //! Reads the records of one request into its account.
 
+use dynamo_core::id::Subject;
+use dynamo_core::message::MessageKind;
+use dynamo_core::ring::{Replica, Role};
 use dynamo_core::{
-    Endpoint, Fact, Message, MessageKind, NodeId, NotFound, Operation, Outcome, Replica, RequestId,
-    Role, Strictness, Subject, Timer, Versions,
+    Endpoint, Fact, Message, NodeId, NotFound, Operation, Outcome, RequestId, Strictness, Timer,
+    Versions,
 };
 
 use super::past::Past;
@@ -381,7 +384,9 @@ impl Fold<'_> {
             Outcome::NoRoom
                 if matches!(self.trace.operation(*asked)?, Operation::Update { .. }) =>
             {
-                attempt.end.get_or_insert((id, End::Rejected(dynamo_core::Refusal::NoRoom)));
+                attempt
+                    .end
+                    .get_or_insert((id, End::Rejected(dynamo_core::effect::Refusal::NoRoom)));
                 None
             }
             Outcome::Read(versions) => self.respond(id, by, node, Some(versions)),
@@ -395,7 +400,6 @@ impl Fold<'_> {
 
 impl Contact {
     /// Whether its response, that of an empty fallback, counted only after it had arrived.
-    #[doc(hidden)]
     pub fn has_counted_late(&self) -> bool {
         self.counts_from > self.response
     }

@@ -1,6 +1,8 @@
 //! Why a coordinator lacked its quorum, after asking the replicas or before.
 
-use dynamo_core::{Endpoint, NodeId, NotFound, Refusal, Replica, Role};
+use dynamo_core::effect::Refusal;
+use dynamo_core::ring::{Replica, Role};
+use dynamo_core::{Endpoint, NodeId, NotFound};
 
 use super::past::Past;
 use super::tally::{Tally, ring_counts, shortfall};

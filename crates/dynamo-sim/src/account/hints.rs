@@ -1,6 +1,7 @@
 //! Why a primary that missed a put has no hint, although the quorum is sloppy.
 
-use dynamo_core::{NodeId, Refusal, Strictness};
+use dynamo_core::effect::Refusal;
+use dynamo_core::{NodeId, Strictness};
 
 use super::faults::in_order;
 use super::past::Past;

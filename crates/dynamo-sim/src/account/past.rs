@@ -2,9 +2,10 @@
 
 use std::borrow::Cow;
 
-use dynamo_core::{
-    Change, Detector, Endpoint, Fact, History, Knob, Membership, Message, NodeId, Operation,
-};
+use dynamo_core::config::Detector;
+use dynamo_core::knob::Knob;
+use dynamo_core::membership::Membership;
+use dynamo_core::{Change, Endpoint, Fact, History, Message, NodeId, Operation};
 
 use crate::links::Links;
 use crate::machine::MachineFault;
@@ -36,7 +37,7 @@ fn is_crash(event: &TraceEvent) -> bool {
 }
 
 impl<'a> Past<'a> {
-    pub fn time(self, id: EventId) -> Time {
+    pub(crate) fn time(self, id: EventId) -> Time {
         self.trace.get(id).map_or(self.view.moment.time, |record| record.moment.time)
     }
 
@@ -65,17 +66,17 @@ impl<'a> Past<'a> {
     }
 
     /// The start of a node's running process.
-    pub fn started(self, node: NodeId, at: EventId) -> Option<EventId> {
+    pub(crate) fn started(self, node: NodeId, at: EventId) -> Option<EventId> {
         self.process(node, at, &|it| matches!(it, TraceEvent::NodeStarted { .. }).then_some(true))
     }
 
     /// The last crash of a node.
-    pub fn crash(self, node: NodeId, at: EventId) -> Option<EventId> {
+    pub(crate) fn crash(self, node: NodeId, at: EventId) -> Option<EventId> {
         self.trace.last_about(Topic::Process(node), at, &is_crash).map(|(id, _)| id)
     }
 
     /// The last pause of a node, unless it had ended before a time.
-    pub fn pause(self, node: NodeId, since: Time, at: EventId) -> Option<EventId> {
+    pub(crate) fn pause(self, node: NodeId, since: Time, at: EventId) -> Option<EventId> {
         let is_pause = |event: &TraceEvent| fault(event) == Some(MachineFault::Pause);
         let is_end = |event: &TraceEvent| fault(event) == Some(MachineFault::Resume);
         let (pause, _) = self.trace.last_about(Topic::Process(node), at, &is_pause)?;
@@ -85,7 +86,7 @@ impl<'a> Past<'a> {
     }
 
     /// The command that has slowed a node down.
-    pub fn slowdown(self, node: NodeId, at: EventId) -> Option<EventId> {
+    pub(crate) fn slowdown(self, node: NodeId, at: EventId) -> Option<EventId> {
         let sets = |event: &TraceEvent| match fault(event)? {
             MachineFault::Slow(times) => Some(times > 1),
             _ => None,
@@ -94,7 +95,7 @@ impl<'a> Past<'a> {
     }
 
     /// The command that has filled a node's disk.
-    pub fn full_disk(self, node: NodeId, at: EventId) -> Option<EventId> {
+    pub(crate) fn full_disk(self, node: NodeId, at: EventId) -> Option<EventId> {
         let sets = |event: &TraceEvent| match fault(event)? {
             MachineFault::Fill => Some(true),
             MachineFault::Free => Some(false),
@@ -104,7 +105,7 @@ impl<'a> Past<'a> {
     }
 
     /// The links that are blocked.
-    pub fn links(self, at: EventId) -> Links {
+    pub(crate) fn links(self, at: EventId) -> Links {
         let mut commands = Vec::new();
         let mut before = at;
         while let Some((id, record)) = self.trace.last_about(Topic::Links, before, &|_| true)
@@ -119,12 +120,12 @@ impl<'a> Past<'a> {
     }
 
     /// When a wiped node began to fetch the ring, if it does not have it yet.
-    pub fn fetch(self, node: NodeId, at: EventId) -> Option<EventId> {
+    pub(crate) fn fetch(self, node: NodeId, at: EventId) -> Option<EventId> {
         self.process(node, at, &|event| event.fact().map(|(_, fact)| *fact == Fact::FetchesRing))
     }
 
     /// The nodes whose replies a fetching node lacks, and the change for which it needs them all.
-    pub fn awaited(
+    pub(crate) fn awaited(
         self,
         node: NodeId,
         since: EventId,
@@ -172,7 +173,12 @@ impl<'a> Past<'a> {
     }
 
     /// The command that blocks a link: a partition, or else a hold.
-    pub fn block(self, link: (Endpoint, Endpoint), is_cut: bool, at: EventId) -> Option<EventId> {
+    pub(crate) fn block(
+        self,
+        link: (Endpoint, Endpoint),
+        is_cut: bool,
+        at: EventId,
+    ) -> Option<EventId> {
         self.state(Topic::Links, at, &|event| {
             let (links, begins) = match command(event)? {
                 Command::Cut(links) if is_cut => (links, true),
@@ -188,7 +194,7 @@ impl<'a> Past<'a> {
     }
 
     /// The record since which an endpoint suspects a node.
-    pub fn suspicion(self, by: Endpoint, node: NodeId, at: EventId) -> Option<EventId> {
+    pub(crate) fn suspicion(self, by: Endpoint, node: NodeId, at: EventId) -> Option<EventId> {
         let sets = |event: &TraceEvent| Some(matches!(event.fact()?.1, Fact::SeemsDown { .. }));
         let since = self.state(Topic::Suspicion(by, node), at, &sets)?;
         match by {
@@ -198,7 +204,7 @@ impl<'a> Past<'a> {
     }
 
     /// Whether an endpoint's detector is wrong on purpose. `None` if only a later one is known.
-    pub fn has_wrong_detector(self, by: Endpoint, at: EventId) -> Option<bool> {
+    pub(crate) fn has_wrong_detector(self, by: Endpoint, at: EventId) -> Option<bool> {
         let last = |before| self.trace.last_about(Topic::Detector, before, &|_| true);
         let now = EventId(self.trace.count_until(self.view.moment) as u32);
         let detector = match (by, last(at).and_then(|(_, record)| command(&record.event))) {
@@ -211,7 +217,7 @@ impl<'a> Past<'a> {
     }
 
     /// The membership history that a node uses, and the record in which its disk stored that.
-    pub fn history(self, node: NodeId, at: EventId) -> Option<(EventId, &'a History)> {
+    pub(crate) fn history(self, node: NodeId, at: EventId) -> Option<(EventId, &'a History)> {
         let last = |before| self.trace.last_about(Topic::Ring(node.into()), before, &|_| true);
         let (mut kept, mut record) = last(at)?;
         // It takes effect when the process learns of it, which a pause can delay.
@@ -229,7 +235,7 @@ impl<'a> Past<'a> {
         }
     }
 
-    pub fn membership(self, node: NodeId, at: EventId) -> Cow<'a, Membership> {
+    pub(crate) fn membership(self, node: NodeId, at: EventId) -> Cow<'a, Membership> {
         let now = self.view.membership(node);
         match self.history(node, at) {
             None => Cow::Borrowed(&self.view.founding),
@@ -239,7 +245,7 @@ impl<'a> Past<'a> {
     }
 
     /// The node whose ring a client library uses, and the record in which it sent that.
-    pub fn ring_source(self, client: Endpoint, at: EventId) -> Option<(NodeId, EventId)> {
+    pub(crate) fn ring_source(self, client: Endpoint, at: EventId) -> Option<(NodeId, EventId)> {
         let (_, record) = self.trace.last_about(Topic::Ring(client), at, &|_| true)?;
         match (record.event.fact()?.1, &self.trace.get(record.cause?)?.event) {
             (Fact::LearnsRing { from, .. }, TraceEvent::MessageArrived { sent }) => {

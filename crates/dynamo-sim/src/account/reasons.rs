@@ -1,7 +1,9 @@
 //! Selects the statements that explain a failed request, or the detours of any request.
 
 use dynamo_core::collections::Map;
-use dynamo_core::{Endpoint, MessageKind, NodeId, Refusal, Strictness};
+use dynamo_core::effect::Refusal;
+use dynamo_core::message::MessageKind;
+use dynamo_core::{Endpoint, NodeId, Strictness};
 
 use super::fates::{halted, is_request, is_response};
 use super::past::Past;

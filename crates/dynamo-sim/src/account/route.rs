@@ -1,6 +1,7 @@
 //! How a request reached its coordinator: the load balancer, forwarding and retries.
 
-use dynamo_core::{CoordinatorChoice, Endpoint, Fact, NodeId};
+use dynamo_core::config::CoordinatorChoice;
+use dynamo_core::{Endpoint, Fact, NodeId};
 
 use super::fates::is_request;
 use super::past::Past;

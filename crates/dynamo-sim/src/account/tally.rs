@@ -1,7 +1,7 @@
 //! What counts toward a quorum. A response counts for one slot of the preference list, on each ring.
 
-use dynamo_core::ring::PreferenceList;
-use dynamo_core::{Endpoint, NodeId, Replica, Ring, Role, Shared, Strictness};
+use dynamo_core::ring::{PreferenceList, Replica, Role};
+use dynamo_core::{Endpoint, NodeId, Ring, Shared, Strictness};
 
 use super::past::Past;
 use super::{Account, Attempt, End, RingCount};
@@ -22,7 +22,7 @@ pub(super) struct Tally {
 
 impl Tally {
     /// An empty one for each ring that an endpoint needs a quorum on. That in effect is the first.
-    pub fn all(past: Past<'_>, by: Endpoint, started: &Started, at: EventId) -> Vec<Tally> {
+    pub(crate) fn all(past: Past<'_>, by: Endpoint, started: &Started, at: EventId) -> Vec<Tally> {
         let (node, known_at) = match by {
             Endpoint::Node(node) => (node, at),
             Endpoint::Client(_) => match past.ring_source(by, at) {
@@ -53,17 +53,22 @@ impl Tally {
     }
 
     /// Chooses the replicas as a coordinator does that avoids some nodes.
-    pub fn plan(&mut self, past: Past<'_>, mode: Strictness, avoids: &dyn Fn(NodeId) -> bool) {
+    pub(crate) fn plan(
+        &mut self,
+        past: Past<'_>,
+        mode: Strictness,
+        avoids: &dyn Fn(NodeId) -> bool,
+    ) {
         let has_fallbacks = past.view.settings.config.hinted_handoff;
         self.slots =
             self.list.replicas(if has_fallbacks { mode } else { Strictness::Strict }, avoids);
     }
 
-    pub fn slot(&self, node: NodeId) -> Option<Replica> {
+    pub(crate) fn slot(&self, node: NodeId) -> Option<Replica> {
         self.slots.iter().find(|slot| slot.node == node).copied()
     }
 
-    pub fn may_count(&self, slot: Replica, mode: Strictness) -> bool {
+    pub(crate) fn may_count(&self, slot: Replica, mode: Strictness) -> bool {
         mode != Strictness::Local || self.eligible.contains(&slot.node)
     }
 }

@@ -5,7 +5,10 @@ mod opening;
 mod route;
 mod sentences;
 
-use dynamo_core::{BadContext, Change, Endpoint, MessageKind, NodeId, Refusal, Strictness};
+use dynamo_core::effect::Refusal;
+use dynamo_core::message::MessageKind;
+use dynamo_core::wire::BadContext;
+use dynamo_core::{Change, Endpoint, NodeId, Strictness};
 
 use super::{
     Account, Claim, Detour, Discount, Failure, Fault, Halt, Obstacle, RingCount, Skip, Statement,

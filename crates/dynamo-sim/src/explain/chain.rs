@@ -56,7 +56,7 @@ pub(super) struct Chain<'a> {
 
 impl<'a> Chain<'a> {
     /// Adds a step, or messages to a step that is there.
-    pub fn add(&mut self, id: EventId, role: Role, messages: &[EventId]) {
+    pub(crate) fn add(&mut self, id: EventId, role: Role, messages: &[EventId]) {
         let at = self.steps.partition_point(|step| step.id < id);
         if self.steps.get(at).is_none_or(|step| step.id != id) {
             self.steps.insert(at, Step { id, role, messages: Vec::new() });
@@ -70,7 +70,7 @@ impl<'a> Chain<'a> {
     }
 
     /// Adds the event in question.
-    pub fn outcome(&mut self, id: EventId) {
+    pub(crate) fn outcome(&mut self, id: EventId) {
         self.add(id, Role::Outcome, &[]);
         if let Some(step) = self.steps.iter_mut().find(|step| step.id == id) {
             step.role = Role::Outcome;
@@ -78,24 +78,30 @@ impl<'a> Chain<'a> {
     }
 
     /// A record, if it can be a cause.
-    pub fn record(&self, id: EventId) -> Option<&'a Record> {
+    pub(crate) fn record(&self, id: EventId) -> Option<&'a Record> {
         self.trace.get(id).filter(|_| (id.0 as usize) < self.end)
     }
 
     /// The records from one on that can be causes.
-    pub fn from(&self, id: EventId) -> impl Iterator<Item = (EventId, &'a Record)> + use<'a> {
+    pub(crate) fn from(
+        &self,
+        id: EventId,
+    ) -> impl Iterator<Item = (EventId, &'a Record)> + use<'a> {
         let (first, trace) = (id.0 as usize, self.trace);
         trace.iter_from(first).take(self.end.saturating_sub(first))
     }
 
     /// The records before one, the last first.
-    pub fn before(&self, id: EventId) -> impl Iterator<Item = (EventId, &'a Record)> + use<'a> {
+    pub(crate) fn before(
+        &self,
+        id: EventId,
+    ) -> impl Iterator<Item = (EventId, &'a Record)> + use<'a> {
         let trace = self.trace;
         (0..id.0).rev().filter_map(move |id| Some((EventId(id), trace.get(EventId(id))?)))
     }
 
     /// The steps in the order of time. If there are too many, the least important are left out.
-    pub fn shortened(mut self) -> Vec<Step> {
+    pub(crate) fn shortened(mut self) -> Vec<Step> {
         while self.steps.len() > MAX_STEPS {
             let least = self.steps.iter().min_by_key(|step| (self.importance(step), step.id));
             let Some(id) = least.map(|step| step.id) else { break };

@@ -1,6 +1,7 @@
 //! The decision behind what a node does: one of the same step, or the one to coordinate a request.
 
-use dynamo_core::{Endpoint, Fact, Message, Operation, RequestId, Subject};
+use dynamo_core::id::Subject;
+use dynamo_core::{Endpoint, Fact, Message, Operation, RequestId};
 
 use super::chain::Chain;
 use crate::trace::{EventId, Record, TraceEvent};

@@ -1,6 +1,7 @@
 //! Follows the recorded causes of an event back to commands and clients.
 
-use dynamo_core::{Endpoint, Fact, Key, NodeId, Outcome, Subject};
+use dynamo_core::id::Subject;
+use dynamo_core::{Endpoint, Fact, Key, NodeId, Outcome};
 
 use super::chain::{Chain, Role};
 use super::decisions::is_step_of_repair;
@@ -8,7 +9,7 @@ use crate::trace::{EventId, Record, TraceEvent};
 
 impl Chain<'_> {
     /// Follows the causes of an event, and adds the steps that tell something.
-    pub fn follow(&mut self, id: EventId) {
+    pub(crate) fn follow(&mut self, id: EventId) {
         let mut at = Some(id);
         let mut messages: Vec<EventId> = Vec::new();
         while let Some(id) = at {

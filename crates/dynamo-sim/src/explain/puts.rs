@@ -1,8 +1,7 @@
 //! The puts of a key, and which of them a replica has.
 
-use dynamo_core::{
-    Fact, Key, NodeId, Operation, Outcome, Removal, RequestId, Slot, Store, Versions,
-};
+use dynamo_core::storage::Removal;
+use dynamo_core::{Fact, Key, NodeId, Operation, Outcome, RequestId, Slot, Store, Versions};
 
 use super::chain::{Chain, Role};
 use crate::trace::{Access, Ended, EventId, Started, TraceEvent};

@@ -1,8 +1,8 @@
 //! What an operation returned, and what it did not: versions in conflict, missed versions, no answer.
 
-use dynamo_core::{
-    Endpoint, Fact, MessageKind, NodeId, Operation, Outcome, RequestId, Store, Subject,
-};
+use dynamo_core::id::Subject;
+use dynamo_core::message::MessageKind;
+use dynamo_core::{Endpoint, Fact, NodeId, Operation, Outcome, RequestId, Store};
 
 use super::chain::{Chain, Role};
 use super::puts::{MOST_MISSING, Put, covered, holds};

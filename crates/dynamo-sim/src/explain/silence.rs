@@ -1,6 +1,7 @@
 //! Messages that were lost or late, and nodes that were therefore believed to be down.
 
-use dynamo_core::{Endpoint, Fact, NodeId, RequestId, Subject};
+use dynamo_core::id::Subject;
+use dynamo_core::{Endpoint, Fact, NodeId, RequestId};
 
 use super::chain::{Chain, Role};
 use crate::links::Links;

@@ -10,9 +10,9 @@ use crate::time::Moment;
 use dynamo_core::{Duration, Shared};
 
 /// The most branches of a run.
-pub const MAX_BRANCHES: usize = 64;
+const MAX_BRANCHES: usize = 64;
 /// The longest name of a branch, in characters.
-pub const MAX_NAME: usize = 60;
+const MAX_NAME: usize = 60;
 
 /// A run with its branches.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -97,14 +97,12 @@ impl Tree {
     }
 
     /// The same runs with another title and description, to be continued like one that is being made.
-    #[doc(hidden)]
     pub fn titled(&self, about: Vec<String>) -> Self {
         let trunk = Script { about, ..self.trunk().clone() };
         Tree { trunk: Shared::new(trunk), trunk_grows: true, ..self.clone() }
     }
 
     /// Whether it is being made, and was not just opened.
-    #[doc(hidden)]
     pub fn is_begun(&self) -> bool {
         self.trunk_grows
     }
@@ -122,13 +120,11 @@ impl Tree {
     }
 
     /// Replaces the comments at the end of the text, which all its runs share.
-    #[doc(hidden)]
     pub fn set_closing(&mut self, comments: Vec<String>) {
         Shared::make_mut(&mut self.trunk).closing = comments;
     }
 
     /// Replaces the comments above a line of a run, in whichever branch has that line.
-    #[doc(hidden)]
     pub fn comment(&mut self, place: Place, line: &Line, comments: Vec<String>) {
         for place in self.ancestry(place) {
             let lines = match place {
@@ -144,7 +140,6 @@ impl Tree {
 
     /// Delays the commands from a moment on, and `until`. This applies to all branches, so that each
     /// keeps the order of its commands.
-    #[doc(hidden)]
     pub fn postpone(&mut self, from: Moment, by: Duration) {
         let trunk = Shared::make_mut(&mut self.trunk);
         trunk.until = trunk.until.map(|it| if it < from.time { it } else { MAX_TIME.min(it + by) });

@@ -39,7 +39,7 @@ pub(super) struct Checkpoint {
 
 impl Checkpoint {
     /// The world there, with the commands that were added since.
-    pub fn world(&self) -> World {
+    pub(crate) fn world(&self) -> World {
         let mut world = self.state.0.clone();
         for (index, at, command) in &self.later {
             world.insert_line(*index, *at, command.clone());
@@ -49,23 +49,23 @@ impl Checkpoint {
 }
 
 impl Checkpoints {
-    pub fn new(every: usize) -> Self {
+    pub(crate) fn new(every: usize) -> Self {
         Checkpoints { kept: Vec::new(), every, bytes: 0 }
     }
 
     /// Whether a run with this many records should get the next one.
-    pub fn is_due(&self, records: usize) -> bool {
+    pub(crate) fn is_due(&self, records: usize) -> bool {
         records >= self.kept.last().map_or(0, |last| last.records) + self.every
     }
 
     /// The last one that has at most this many records before it.
-    pub fn before(&self, records: usize) -> Option<&Checkpoint> {
+    pub(crate) fn before(&self, records: usize) -> Option<&Checkpoint> {
         let count = self.kept.partition_point(|checkpoint| checkpoint.records <= records);
         self.kept[..count].last()
     }
 
     /// Adds a copy behind the others.
-    pub fn add(&mut self, records: usize, world: World, view: View) {
+    pub(crate) fn add(&mut self, records: usize, world: World, view: View) {
         let bytes = world.weight() + view.weight(self.kept.last().map(|last| &last.state.1));
         self.bytes += bytes;
         let state = Shared::new((world, view));
@@ -83,14 +83,14 @@ impl Checkpoints {
         }
     }
     /// Tells all worlds of a command that was added at this line.
-    pub fn insert_line(&mut self, index: u32, at: Moment, command: &Command) {
+    pub(crate) fn insert_line(&mut self, index: u32, at: Moment, command: &Command) {
         for checkpoint in &mut self.kept {
             checkpoint.later.push((index, at, command.clone()));
         }
     }
 
     /// Those with at most this many records before them.
-    pub fn up_to(&self, records: usize) -> Checkpoints {
+    pub(crate) fn up_to(&self, records: usize) -> Checkpoints {
         let kept = self.kept.iter().take_while(|checkpoint| checkpoint.records <= records);
         let kept: Vec<Checkpoint> = kept.cloned().collect();
         let bytes = kept.iter().map(|checkpoint| checkpoint.bytes).sum();

@@ -27,7 +27,7 @@ use crate::script::{
     Line, ParseError, Quoted, Script, Word, Words, is_space, lines, named_node, read_branch_line,
     read_script,
 };
-use crate::trace::transcript::RULE;
+use crate::transcript::RULE;
 
 /// What a file holds.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -135,7 +135,6 @@ impl FromStr for Saved {
 impl Saved {
     /// Reads a file for one combination of a sweep, so that words such as `quorum` and `crash all`
     /// refer to the varied values.
-    #[doc(hidden)]
     pub fn read_varied(text: &str, varied: &[(String, String)]) -> Result<Saved, ParseError> {
         let all = lines(text)?;
         let end = all.iter().position(|line| first_word(line).starts_with("----"));

@@ -2,7 +2,8 @@
 
 use dynamo_core::node::coordinator::Round;
 use dynamo_core::quorum::{Demand, Standing};
-use dynamo_core::{Key, NodeId, NotFound, PreferenceList, Replica, Strictness};
+use dynamo_core::ring::{PreferenceList, Replica};
+use dynamo_core::{Key, NodeId, NotFound, Strictness};
 
 use super::is_running;
 use crate::view::View;

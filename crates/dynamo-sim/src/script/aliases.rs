@@ -79,7 +79,6 @@ pub(super) fn standard(keyword: &'static str, aliases: Aliases) -> &'static str 
 }
 
 /// The standard term for a setting, command or event: `replica-timeout` for `answer-within`.
-#[doc(hidden)]
 pub fn standard_term(keyword: &'static str) -> &'static str {
     [SETTINGS, COMMANDS, EVENTS].into_iter().fold(keyword, standard)
 }
@@ -100,19 +99,16 @@ pub(super) fn keyword(
 }
 
 /// The released name of a setting: `n` for `rf`.
-#[doc(hidden)]
 pub fn setting_name(word: &str) -> Option<&'static str> {
     keyword(word, &super::setting::names(false), SETTINGS)
 }
 
 /// The released name of a protocol event: `hint-kept` for `hint-stored`.
-#[doc(hidden)]
 pub fn event_name(word: &str) -> Option<&'static str> {
     keyword(word, &dynamo_core::Fact::NAMES, EVENTS)
 }
 
 /// The command that an alias stands for: `cut` for `partition`.
-#[doc(hidden)]
 pub fn aliased_command(word: &str) -> Option<&'static str> {
     COMMANDS.iter().find(|(alias, _)| *alias == word).map(|(_, command)| *command)
 }

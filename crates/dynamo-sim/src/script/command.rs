@@ -2,9 +2,9 @@
 
 use std::fmt;
 
+use dynamo_core::message::MessageKind;
 use dynamo_core::{
-    Change, Duration, Endpoint, Key, MessageKind, NodeId, NotFound, RequestId, Strictness, Value,
-    Zone,
+    Change, Duration, Endpoint, Key, NodeId, NotFound, RequestId, Strictness, Value, Zone,
 };
 use serde::{Deserialize, Serialize};
 

@@ -2,12 +2,10 @@
 
 use dynamo_core::Change;
 
-use super::aliases;
 use super::command::{Command, MessageFault};
 use super::error::ParseError;
-use super::parse_command as parse;
-use super::setting;
 use super::words::Words;
+use super::{aliases, parse_command as parse, setting};
 use crate::machine::MachineFault;
 
 /// One command: its name, its arguments and its help.
@@ -29,7 +27,6 @@ pub struct CommandSpec {
 
 impl CommandSpec {
     /// A valid line with this command, for help and errors.
-    #[doc(hidden)]
     pub fn example(&self) -> &'static str {
         self.example
     }

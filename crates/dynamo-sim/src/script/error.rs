@@ -88,7 +88,6 @@ pub fn nearest<'n>(word: &str, names: impl IntoIterator<Item = &'n str>) -> Opti
 pub(super) const LONGEST_NAME: usize = 40;
 
 /// How many bytes must be added, removed, replaced, or swapped with the next.
-#[doc(hidden)]
 pub fn edit_distance(from: &str, to: &str) -> usize {
     // Callers compare the distance with lengths in bytes, but `strsim` counts characters.
     let bytewise = |text: &str| text.bytes().map(char::from).collect::<String>();

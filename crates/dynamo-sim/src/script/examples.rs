@@ -18,7 +18,6 @@ const TEXTBOOK_SETUP: &str = "setup textbook";
 const SETUP: &str = "setup nodes=5 n=3 r=2 w=2";
 
 /// An example of a put, a get and a delete.
-#[doc(hidden)]
 pub const REQUEST_EXAMPLES: [&str; 3] =
     ["c1 put basket \"milk and eggs\" via n1 w=2", "c1 get basket via n1 r=2", "c1 delete basket"];
 

@@ -9,7 +9,7 @@ pub const MAX_COMMANDS: usize = 10_000;
 /// The most nodes.
 pub const MAX_NODES: u16 = 64;
 /// The most nodes of a setup that a program made: the laboratory plays larger clusters.
-pub const MAX_LAB_NODES: u16 = 1_000;
+pub(crate) const MAX_LAB_NODES: u16 = 1_000;
 /// The most clients.
 pub const MAX_CLIENTS: u16 = 64;
 /// The latest simulated time.

@@ -4,7 +4,8 @@
 use std::fmt;
 
 use dynamo_core::collections::Map;
-use dynamo_core::{ClientId, Endpoint, MessageKind, MessageName, NodeId, Zone};
+use dynamo_core::message::{MessageKind, MessageName};
+use dynamo_core::{ClientId, Endpoint, NodeId, Zone};
 use serde::{Deserialize, Serialize};
 
 use super::limits::{MAX_LATENCY_RULES, MAX_LISTED, MAX_NODES};
@@ -17,7 +18,7 @@ const LATENCIES: &str = "message types or links and their latencies, such as \"w
     exponential-6ms, n1 to n3: constant-40ms, read n1 to n2: constant-9ms\"";
 
 /// The largest weight of a node.
-pub const MAX_WEIGHT: u8 = 16;
+pub(crate) const MAX_WEIGHT: u8 = 16;
 
 /// The latency of one kind of message, of one link, or of one kind on one link.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -255,7 +256,8 @@ pub(super) fn show_rules(rules: &[LatencyRule]) -> String {
 mod tests {
     use super::*;
     use crate::script::Script;
-    use dynamo_core::{Duration, RequestId, Subject};
+    use dynamo_core::id::Subject;
+    use dynamo_core::{Duration, RequestId};
 
     #[test]
     fn a_rule_goes_before_zone_latency_and_that_before_latency() {

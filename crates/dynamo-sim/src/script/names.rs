@@ -51,7 +51,7 @@ impl Setup {
     }
 
     /// A line with this setup's display names.
-    pub fn print_line(&self, line: &Line) -> String {
+    pub(crate) fn print_line(&self, line: &Line) -> String {
         self.with_trigger(line, &self.print_command(&line.command))
     }
 

@@ -6,7 +6,8 @@
 use std::fmt;
 use std::fmt::Display;
 
-use dynamo_core::{Duration, Knob, NotFound, Strictness};
+use dynamo_core::knob::Knob;
+use dynamo_core::{Duration, NotFound, Strictness};
 use serde::{Deserialize, Serialize};
 
 use super::aliases::setting_name;

@@ -82,7 +82,6 @@ impl SettingSpec {
     }
 
     /// Its name in scripts, and the aliases of that.
-    #[doc(hidden)]
     pub fn keywords(&self) -> Vec<&'static str> {
         let aliases = super::aliases::SETTINGS.iter().filter(|(_, name)| *name == self.name);
         aliases.map(|(alias, _)| *alias).chain([self.name]).collect()
@@ -213,7 +212,7 @@ pub struct Field {
 
 impl Field {
     /// Whether its value contains names or keys, which keep their capital letters.
-    pub fn keeps_case(&self) -> bool {
+    pub(crate) fn keeps_case(&self) -> bool {
         SettingSpec::find(self.name).is_some_and(|it| matches!((it.input)(), Input::CaseSensitive))
     }
 

@@ -4,10 +4,11 @@
 //! To add a setting, add a field with its default to `Config` or [`Setup`], and a row here. The
 //! value types are in `syntax.rs`. A rule that involves several settings goes in [`CONSTRAINTS`].
 
-use dynamo_core::{
-    BadRing, ClientId, CoordinatorChoice, Detector, Duration, EngineKind, Interval, Knob, NodeId,
-    NotFound, Quorum, Strictness, Versioning, Zone,
-};
+use dynamo_core::config::{CoordinatorChoice, Detector};
+use dynamo_core::knob::{Interval, Knob};
+use dynamo_core::quorum::Quorum;
+use dynamo_core::storage::EngineKind;
+use dynamo_core::{BadRing, ClientId, Duration, NodeId, NotFound, Strictness, Versioning, Zone};
 
 use super::levels::{self, Levels};
 use super::limits::MAX_NODES;

@@ -1,6 +1,7 @@
 //! The settings of a run at a moment: the setup, and what commands have changed since.
 
-use dynamo_core::{Change, Config, Duration, NotFound, Quorum, Shared, Strictness};
+use dynamo_core::quorum::Quorum;
+use dynamo_core::{Change, Config, Duration, NotFound, Shared, Strictness};
 
 use crate::latency::Latency;
 use crate::script::{Command, Rate, SETTINGS, Setting, Setup};

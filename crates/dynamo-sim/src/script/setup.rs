@@ -3,10 +3,12 @@
 use std::fmt;
 
 use dynamo_core::collections::Map;
+use dynamo_core::message::MessageName;
+use dynamo_core::quorum::Quorum;
 use dynamo_core::ring::Layout;
 use dynamo_core::{
-    ClientId, Config, Duration, Endpoint, Member, MessageName, NodeId, NotFound, Quorum, Ring,
-    Strategy, Strictness, Zone,
+    ClientId, Config, Duration, Endpoint, Member, NodeId, NotFound, Ring, Strategy, Strictness,
+    Zone,
 };
 use serde::{Deserialize, Serialize};
 
@@ -229,7 +231,7 @@ impl Setup {
     }
 
     /// The latency of a message, where `usual` is that of messages without a rule of their own.
-    pub fn latency_of(&self, usual: Latency, name: &MessageName) -> Latency {
+    pub(crate) fn latency_of(&self, usual: Latency, name: &MessageName) -> Latency {
         if let Some(rule) = self.latencies.iter().find(|rule| rule.fits(name)) {
             return rule.latency;
         }
@@ -237,7 +239,7 @@ impl Setup {
     }
 
     /// What this message takes in addition to its latency, because it leaves its zone.
-    pub fn delay_of(&self, name: &MessageName) -> Duration {
+    pub(crate) fn delay_of(&self, name: &MessageName) -> Duration {
         let is_far = self.zone_delay > Duration::ZERO && self.crosses_zones(name);
         if is_far { self.zone_delay } else { Duration::ZERO }
     }

@@ -41,7 +41,7 @@ fn undecodable(read: &str, found: &str) -> ParseError {
 
 /// The lines of a text, whichever system saved it. If there are line feeds, other line ends are part
 /// of values.
-pub fn lines(text: &str) -> Vec<&str> {
+pub(crate) fn lines(text: &str) -> Vec<&str> {
     match text.contains('\n') {
         true => text.lines().collect(),
         false => text.split_terminator(['\r', '\u{85}', '\u{2028}', '\u{2029}']).collect(),

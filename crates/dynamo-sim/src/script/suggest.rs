@@ -77,7 +77,6 @@ pub(super) fn closest(word: &str, keywords: &[&'static str], aliases: Aliases) -
 }
 
 /// The closest names of events, among these.
-#[doc(hidden)]
 pub fn closest_events(word: &str, names: &[&'static str]) -> Option<String> {
     closest(word, names, aliases::EVENTS)
 }

@@ -1,6 +1,7 @@
 //! Settings that have no effect, because another setting turns their mechanism off.
 
-use dynamo_core::{Change, Duration, EngineKind, Versioning};
+use dynamo_core::storage::EngineKind;
+use dynamo_core::{Change, Duration, Versioning};
 
 use super::{Command, Driven, Rate, Script, Setting, Trigger};
 use crate::machine::MachineFault;
@@ -55,7 +56,6 @@ pub fn unused_settings(script: &Script, given: &[&str]) -> Vec<String> {
 
 /// One warning for each clock that is set to before the start of the run, if versions have
 /// timestamps. A clock never shows less than zero, so the rest of its offset has no effect.
-#[doc(hidden)]
 pub fn stopped_clocks(script: &Script) -> Vec<String> {
     let mut warnings = Vec::new();
     for line in &script.lines {

@@ -3,7 +3,8 @@
 use std::fmt::Display;
 use std::iter::Peekable;
 
-use dynamo_core::{Duration, Endpoint, Key, MessageKind, NodeId, RequestId, Value, Zone};
+use dynamo_core::message::MessageKind;
+use dynamo_core::{Duration, Endpoint, Key, NodeId, RequestId, Value, Zone};
 
 use super::aliases::{self, Aliases};
 use super::command::MessageRef;

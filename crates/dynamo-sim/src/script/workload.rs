@@ -10,7 +10,7 @@ use crate::rate::Rate;
 use crate::time::duration;
 
 /// The most operations of one workload.
-pub const MAX_WORKLOAD: u64 = 5_000;
+pub(crate) const MAX_WORKLOAD: u64 = 5_000;
 /// The most keys of one workload.
 const MAX_KEYS: u16 = 1_000;
 /// The most operations a second.
@@ -112,7 +112,7 @@ impl fmt::Display for Workload {
 impl Workload {
     /// The length of a workload that lasts until it is stopped or replaced by another of this
     /// length. It is longer than any run, and exact as a JavaScript number.
-    pub const UNLIMITED: Duration = Duration::micros(1 << 50);
+    pub(crate) const UNLIMITED: Duration = Duration::micros(1 << 50);
 
     /// The command `workload off`, which stops all workloads.
     pub fn off() -> Self {

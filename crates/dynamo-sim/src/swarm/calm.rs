@@ -35,7 +35,6 @@ struct Plan {
 }
 
 /// The calm run of a seed. It is unrelated to [`super::script`] of the same seed.
-#[doc(hidden)]
 pub fn calm_script(seed: u64) -> Script {
     let mut draw = Draw::new(seed, "calm");
     let (nodes, n, keys) = (draw.between(4, 6), draw.pick(&[1, 2, 3, 3, 3, 3]), draw.between(2, 4));

@@ -1,9 +1,9 @@
 //! Draws the commands of a random run: operations, crashes, cuts, faults of messages, settings.
 
 use dynamo_core::collections::Set;
+use dynamo_core::message::MessageKind;
 use dynamo_core::{
-    ClientId, Duration, Endpoint, Key, MessageKind, NodeId, NotFound, RequestId, Strictness, Value,
-    Zone,
+    ClientId, Duration, Endpoint, Key, NodeId, NotFound, RequestId, Strictness, Value, Zone,
 };
 
 use super::draw::Draw;

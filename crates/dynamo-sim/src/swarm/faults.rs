@@ -1,7 +1,8 @@
 //! Draws the faults of a random run: of disks, links and machines, crashes at bad moments, and clients
 //! that lie.
 
-use dynamo_core::{Duration, Endpoint, EngineKind, Key, NodeId, Operation, Outcome};
+use dynamo_core::storage::EngineKind;
+use dynamo_core::{Duration, Endpoint, Key, NodeId, Operation, Outcome};
 
 use super::draw::Draw;
 use crate::latency::Model;

@@ -12,26 +12,26 @@ pub(super) struct Outline {
 }
 
 impl Outline {
-    pub fn new(seed: u64, purpose: &'static str) -> Self {
+    pub(crate) fn new(seed: u64, purpose: &'static str) -> Self {
         let head = format!("dynamo 1\n# Drawn from seed {seed}.\nsetup seed={seed}");
         Outline { draw: Draw::new(seed, purpose), head, triggers: String::new(), lines: Vec::new() }
     }
 
     /// Adds one of these choices to the setup.
-    pub fn setup(&mut self, choices: &[&str]) {
+    pub(crate) fn setup(&mut self, choices: &[&str]) {
         self.head += " ";
         self.head += self.draw.pick(choices);
     }
 
-    pub fn at(&mut self, time: u64, command: impl Into<String>) {
+    pub(crate) fn at(&mut self, time: u64, command: impl Into<String>) {
         self.lines.push((time, command.into()));
     }
 
-    pub fn when(&mut self, event: &str, command: &str) {
+    pub(crate) fn when(&mut self, event: &str, command: &str) {
         self.triggers += &format!("when {event} {command}\n");
     }
 
-    pub fn until(self, end: u64) -> Script {
+    pub(crate) fn until(self, end: u64) -> Script {
         let mut text = format!("{}\n{}{}", self.head, self.triggers, in_order(&self.lines));
         text += &format!("until {end}ms\n");
         text.parse().unwrap_or_else(|error| unreachable!("{error}\n{text}"))

@@ -3,9 +3,8 @@
 mod timestamps;
 mod zones;
 
-use dynamo_core::{
-    Change, ClientId, CoordinatorChoice, Duration, Key, Member, NodeId, RequestId, Strategy, Value,
-};
+use dynamo_core::config::CoordinatorChoice;
+use dynamo_core::{Change, ClientId, Duration, Key, Member, NodeId, RequestId, Strategy, Value};
 
 use super::draw::Draw;
 use crate::machine::MachineFault;

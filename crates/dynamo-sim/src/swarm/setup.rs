@@ -1,10 +1,11 @@
 //! Draws the setup of a random run.
 
+use dynamo_core::config::{CoordinatorChoice, Detector};
+use dynamo_core::message::MessageKind;
+use dynamo_core::quorum::Quorum;
 use dynamo_core::ring::ScaleSetting;
-use dynamo_core::{
-    ClientId, CoordinatorChoice, Detector, Duration, EngineKind, Key, MessageKind, NodeId,
-    NotFound, Quorum, Strictness, Versioning, Zone,
-};
+use dynamo_core::storage::EngineKind;
+use dynamo_core::{ClientId, Duration, Key, NodeId, NotFound, Strictness, Versioning, Zone};
 
 use super::draw::Draw;
 use crate::chance::Seed;

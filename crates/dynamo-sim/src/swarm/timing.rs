@@ -1,6 +1,8 @@
 //! Draws timeouts, intervals, and latencies that are close to the timeouts.
 
-use dynamo_core::{Detector, Duration, Interval, Knob};
+use dynamo_core::Duration;
+use dynamo_core::config::Detector;
+use dynamo_core::knob::{Interval, Knob};
 
 use super::draw::Draw;
 use crate::latency::Model;

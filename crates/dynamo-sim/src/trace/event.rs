@@ -1,10 +1,11 @@
 //! The events of a trace.
 
-use dynamo_core::storage::Content;
+use dynamo_core::effect::Refusal;
+use dynamo_core::message::MessageName;
+use dynamo_core::storage::{Content, EngineKind, Recovery};
 use dynamo_core::{
-    BadChange, Boot, ClientId, Duration, Endpoint, EngineKind, Fact, Key, Message, MessageName,
-    NodeId, NotFound, Operation, Outcome, Recovery, Refusal, RequestId, Shared, Sibling,
-    Strictness, Ticket, Timer, Value, Zone,
+    BadChange, Boot, ClientId, Duration, Endpoint, Fact, Key, Message, NodeId, NotFound, Operation,
+    Outcome, RequestId, Shared, Sibling, Strictness, Ticket, Timer, Value, Zone,
 };
 use serde::{Deserialize, Serialize};
 

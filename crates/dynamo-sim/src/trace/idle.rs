@@ -1,8 +1,10 @@
 //! Lines of a script that did nothing: they wait for a fact that no node noted, name a message that
 //! was never sent, or come after the end of the run.
 
+use dynamo_core::Fact;
 use dynamo_core::collections::Set;
-use dynamo_core::{Fact, MessageName, Subject};
+use dynamo_core::id::Subject;
+use dynamo_core::message::MessageName;
 
 use crate::script::{Command, Line, MessageRef, Script, Trigger};
 use crate::time::Time;

@@ -1,7 +1,8 @@
 //! An index of the rare records that change a lasting state, such as a crash or a suspicion. It
 //! finds the state at any record without reading or unpacking all earlier ones.
 
-use dynamo_core::{Endpoint, Fact, Knob, NodeId, Outcome};
+use dynamo_core::knob::Knob;
+use dynamo_core::{Endpoint, Fact, NodeId, Outcome};
 
 use super::segment::SEGMENT;
 use super::{EventId, Record, Trace, TraceEvent};

@@ -2,8 +2,7 @@
 
 use std::cell::OnceCell;
 
-use dynamo_core::Shared;
-use dynamo_core::wire;
+use dynamo_core::{Shared, wire};
 use miniz_oxide::deflate::compress_to_vec;
 use miniz_oxide::inflate::decompress_to_vec;
 
@@ -46,7 +45,7 @@ enum Packed {
 
 impl Segment {
     /// A segment of unpacked records.
-    pub fn new(records: Vec<Record>, weight: usize) -> Segment {
+    pub(crate) fn new(records: Vec<Record>, weight: usize) -> Segment {
         Segment {
             last: records.last().map(|record| record.moment).unwrap_or_default(),
             last_line: records.iter().filter_map(Record::line).max(),
@@ -59,12 +58,12 @@ impl Segment {
     }
 
     /// Its records, which stay unpacked.
-    pub fn records(&self) -> &[Record] {
+    pub(crate) fn records(&self) -> &[Record] {
         self.records.get_or_init(|| self.unpack().into())
     }
 
     /// Passes its records to a function without keeping them unpacked.
-    pub fn show(&self, show: &mut dyn FnMut(&[Record])) {
+    pub(crate) fn show(&self, show: &mut dyn FnMut(&[Record])) {
         match self.records.get() {
             Some(records) => show(records),
             None => show(&self.unpack()),
@@ -79,12 +78,12 @@ impl Segment {
     }
 
     /// Whether its records are there both packed and unpacked.
-    pub fn is_open(&self) -> bool {
+    pub(crate) fn is_open(&self) -> bool {
         matches!(self.packed, Packed::Bytes(_)) && self.records.get().is_some()
     }
 
     /// Packs it, if that saves memory. `before` is the weight of all earlier segments.
-    pub fn close(&mut self, before: usize) {
+    pub(crate) fn close(&mut self, before: usize) {
         if let Packed::NotYet = self.packed {
             self.packed = pack(self.records(), self.weight);
         }
@@ -97,7 +96,7 @@ impl Segment {
     }
 
     /// Drops the unpacked records if there are packed ones.
-    pub fn forget(&mut self) {
+    pub(crate) fn forget(&mut self) {
         if let Packed::Bytes(_) = self.packed {
             self.records.take();
         }

@@ -3,8 +3,7 @@
 use dynamo_core::wire;
 
 use crate::time::Moment;
-use crate::trace::until;
-use crate::trace::{Ended, EventId, Record, Trace, TraceEvent};
+use crate::trace::{Ended, EventId, Record, Trace, TraceEvent, until};
 
 /// What is counted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -89,7 +88,6 @@ pub struct Tallies {
 
 impl Tallies {
     /// Reads the new records of a trace. The caller says which of them are stale reads.
-    #[doc(hidden)]
     pub fn read_on(&mut self, trace: &Trace, stale: impl Iterator<Item = EventId>) {
         trace.show(self.read, trace.len(), |id, record| self.read_record(trace, id, record));
         self.counted[Counter::Stale as usize].extend(stale);

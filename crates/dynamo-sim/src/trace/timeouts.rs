@@ -1,12 +1,14 @@
 //! Warns about timeouts that are shorter than the round trips measured in a run.
 
 use dynamo_core::collections::Map;
-use dynamo_core::{Duration, Endpoint, MessageKind, RequestId, Subject};
+use dynamo_core::id::Subject;
+use dynamo_core::message::MessageKind;
+use dynamo_core::{Duration, Endpoint, RequestId};
 
 use super::{EventId, Record, Trace, TraceEvent, local_quorums};
 use crate::script::{Script, unused_settings};
-use crate::settings::Settings;
 use crate::time::{Moment, Time};
+use crate::view::Settings;
 
 /// Round trips of one kind.
 #[derive(Default)]
@@ -46,7 +48,6 @@ pub fn warnings(script: &Script, trace: &Trace, until: Time) -> Vec<String> {
 }
 
 /// Timeouts that are too short, and an estimate of better ones.
-#[doc(hidden)]
 #[derive(Clone, Debug)]
 pub struct Advice {
     symptoms: String,
@@ -75,7 +76,6 @@ impl Advice {
 }
 
 /// The [`warnings`] of a run before they are printed.
-#[doc(hidden)]
 #[derive(Clone, Debug)]
 pub struct Warnings {
     unused: Vec<String>,
@@ -126,7 +126,6 @@ fn measure(
 }
 
 /// The round trips of a run so far.
-#[doc(hidden)]
 pub struct RoundTrips {
     settings: Settings,
     only: Option<RequestId>,

@@ -10,21 +10,21 @@ use crate::script::fields;
 use crate::trace::{Ended, EventId, Record, Started, Trace, TraceEvent};
 
 /// An operation ended, however it did.
-pub const ENDED: &str = "ended";
+const ENDED: &str = "ended";
 /// An operation succeeded.
-pub const ENDED_OK: &str = "ended-ok";
+pub(crate) const ENDED_OK: &str = "ended-ok";
 /// An operation certainly failed.
-pub const ENDED_FAILED: &str = "ended-failed";
+pub(crate) const ENDED_FAILED: &str = "ended-failed";
 /// A write ended, and its result is unknown.
-pub const ENDED_UNKNOWN: &str = "ended-unknown";
+pub(crate) const ENDED_UNKNOWN: &str = "ended-unknown";
 /// A message was lost that is not background traffic.
-pub const MESSAGE_LOST: &str = "message-lost";
+pub(crate) const MESSAGE_LOST: &str = "message-lost";
 /// A fault destroyed a hint.
-pub const HINT_LOST: &str = "hint-lost";
+pub(crate) const HINT_LOST: &str = "hint-lost";
 /// A node crashed.
-pub const CRASHED: &str = "crashed";
+const CRASHED: &str = "crashed";
 /// A node started.
-pub const STARTED: &str = "started";
+const STARTED: &str = "started";
 
 /// The names that are no facts.
 const OTHERS: [&str; 8] =
@@ -60,7 +60,7 @@ impl Condition {
 }
 
 /// The name of what happens in a record, if it has one.
-pub fn name(trace: &Trace, record: &Record) -> Option<&'static str> {
+pub(crate) fn name(trace: &Trace, record: &Record) -> Option<&'static str> {
     match &record.event {
         TraceEvent::Noted { fact, .. } | TraceEvent::ClientNoted { fact, .. } => Some(fact.name()),
         TraceEvent::OperationEnded { ended, .. } => Some(match ended {

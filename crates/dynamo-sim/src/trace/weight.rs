@@ -2,9 +2,9 @@
 //! machine.
 
 use dynamo_core::merkle::Below;
-use dynamo_core::node::get::{GetOutcome, GetReply};
-use dynamo_core::node::put::{PutOutcome, PutReply};
-use dynamo_core::node::sync::{Compare, Found, Hashes, Places};
+use dynamo_core::message::{
+    Compare, Found, GetOutcome, GetReply, Hashes, Places, PutOutcome, PutReply,
+};
 use dynamo_core::{Fact, Message, Operation, Outcome, Versions};
 
 use super::{Access, Ended, Record, TraceEvent};
@@ -42,19 +42,19 @@ impl Record {
 /// Sizes on a machine with 64-bit addresses. They are constants because a run must end at the same
 /// record everywhere.
 mod size {
-    pub const REQUEST: usize = 8;
-    pub const CHANGE: usize = 128;
-    pub const REPLICA: usize = 6;
-    pub const SIBLING: usize = 24;
-    pub const DOT: usize = 32;
-    pub const VERSIONS: usize = 88;
-    pub const SLOT: usize = 32;
-    pub const RING: usize = 64;
-    pub const MEMBER: usize = 24;
-    pub const KEY_HASH: usize = 24;
-    pub const HASH: usize = 8;
-    pub const ROOT: usize = 16;
-    pub const BELOW: usize = 48;
+    pub(crate) const REQUEST: usize = 8;
+    pub(crate) const CHANGE: usize = 128;
+    pub(crate) const REPLICA: usize = 6;
+    pub(crate) const SIBLING: usize = 24;
+    pub(crate) const DOT: usize = 32;
+    pub(crate) const VERSIONS: usize = 88;
+    pub(crate) const SLOT: usize = 32;
+    pub(crate) const RING: usize = 64;
+    pub(crate) const MEMBER: usize = 24;
+    pub(crate) const KEY_HASH: usize = 24;
+    pub(crate) const HASH: usize = 8;
+    pub(crate) const ROOT: usize = 16;
+    pub(crate) const BELOW: usize = 48;
 }
 
 fn outcome_weight(outcome: &Outcome) -> usize {

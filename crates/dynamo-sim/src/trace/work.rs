@@ -1,7 +1,7 @@
 //! The work of a record: what it costs to simulate, check and print. A unit is roughly a nanosecond
 //! of native simulation. Nodes count what no record shows, such as building a ring.
 
-use dynamo_core::node::sync::{Compare, Places};
+use dynamo_core::message::{Compare, Places};
 use dynamo_core::{Message, Outcome, Sibling, Versions};
 
 use super::{Ended, Record, TraceEvent};

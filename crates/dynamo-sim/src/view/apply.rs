@@ -1,10 +1,13 @@
 //! How each record changes a view.
 
+use dynamo_core::clock::Dot;
 use dynamo_core::collections::Set;
-use dynamo_core::storage::Content;
+use dynamo_core::id::Subject;
+use dynamo_core::ring::{Replica, Role};
+use dynamo_core::storage::{Content, EngineKind, Removal};
 use dynamo_core::{
-    ClientId, Dot, Endpoint, EngineKind, Fact, Key, Message, NodeId, Operation, Outcome, Removal,
-    Replica, RequestId, Role, Shared, Subject, Timer, Versions,
+    ClientId, Endpoint, Fact, Key, Message, NodeId, Operation, Outcome, RequestId, Shared, Timer,
+    Versions,
 };
 
 use super::{Flight, LATELY, LostFlight, RequestView, View};

@@ -7,7 +7,6 @@ use dynamo_core::collections::Map;
 use dynamo_core::{ClientId, RequestId, Shared};
 
 /// The puts whose versions are named by a label, such as `D3`, in the order of the puts.
-#[doc(hidden)]
 pub type Labels = Shared<[(RequestId, String)]>;
 
 /// Values by operation, in the order of clients and of their operations.
@@ -28,7 +27,6 @@ impl<T> Default for ByRequest<T> {
 
 impl<T: Clone> ByRequest<T> {
     /// See [`Run::set_labels`](crate::Run::set_labels).
-    #[doc(hidden)]
     pub fn labels(&self) -> &Labels {
         &self.labels
     }

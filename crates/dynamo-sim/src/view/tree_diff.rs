@@ -2,7 +2,9 @@
 
 use dynamo_core::collections::Map;
 use dynamo_core::merkle::{Below, FAN_OUT, Path, Tree};
-use dynamo_core::{Hash, Key, NodeId, Partition, Store, wire};
+use dynamo_core::ring::Partition;
+use dynamo_core::wire::Hash;
+use dynamo_core::{Key, NodeId, Store, wire};
 
 use super::View;
 
@@ -103,7 +105,7 @@ impl View {
 #[cfg(test)]
 mod tests {
 
-    use dynamo_core::Position;
+    use dynamo_core::ring::Position;
 
     use super::*;
     use crate::history::Run;

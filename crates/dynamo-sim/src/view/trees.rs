@@ -4,7 +4,8 @@
 use dynamo_core::collections::Map;
 
 use dynamo_core::merkle::Tree;
-use dynamo_core::{NodeId, Partition, Store};
+use dynamo_core::ring::Partition;
+use dynamo_core::{NodeId, Store};
 
 use super::View;
 

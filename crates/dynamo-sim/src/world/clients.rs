@@ -4,11 +4,11 @@ use std::collections::BTreeMap;
 
 use dynamo_core::collections::Set;
 
-use dynamo_core::node::get::GetOutcome;
-use dynamo_core::node::put::PutOutcome;
+use dynamo_core::clock::Dot;
+use dynamo_core::message::{GetOutcome, PutOutcome};
+use dynamo_core::wire::Hash;
 use dynamo_core::{
-    ClientId, ContextToken, Dot, Duration, Hash, Key, Message, NodeId, RequestId, Shared,
-    Versioning, wire,
+    ClientId, ContextToken, Duration, Key, Message, NodeId, RequestId, Shared, Versioning, wire,
 };
 use smallvec::SmallVec;
 
@@ -107,7 +107,7 @@ impl Client {
 }
 
 /// The most puts of one key in a run, so that the memory of the checks is bounded.
-pub const MAX_PUTS_PER_KEY: u32 = 2_000;
+pub(crate) const MAX_PUTS_PER_KEY: u32 = 2_000;
 
 impl Clients {
     /// The clients of a cluster with these versions.
@@ -155,7 +155,7 @@ impl Clients {
 
     /// The number after the highest that a client has used, and at least `first`. After the largest
     /// number follows the first free one.
-    pub fn next_number(&self, client: ClientId, first: u32) -> u32 {
+    pub(crate) fn next_number(&self, client: ClientId, first: u32) -> u32 {
         let Some(client) = self.each.get(client) else { return first };
         let Some(last) = client.begun.last() else { return first };
         match last.operation.checked_add(1) {
@@ -221,14 +221,14 @@ impl Clients {
     }
 
     /// Whether an operation may be retried.
-    pub fn may_retry(&self, request: RequestId) -> bool {
+    pub(crate) fn may_retry(&self, request: RequestId) -> bool {
         let client = self.each.get(request.client);
         let open = client.and_then(|it| it.open.get(&request.operation));
         open.is_some_and(|open| open.attempt < open.attempts)
     }
 
     /// An operation that waits for its end.
-    pub fn open_of(&mut self, request: RequestId) -> Option<&mut OpenOperation> {
+    pub(crate) fn open_of(&mut self, request: RequestId) -> Option<&mut OpenOperation> {
         self.each.get_mut(request.client)?.open.get_mut(&request.operation)
     }
 
@@ -273,7 +273,7 @@ impl Clients {
     pub fn give_up(&mut self, request: RequestId) -> Option<Ended> {
         let open = self.close(request)?;
         Some(match open.started.access {
-            Access::Get { .. } => Ended::Failed(dynamo_core::Refusal::NoAnswer),
+            Access::Get { .. } => Ended::Failed(dynamo_core::effect::Refusal::NoAnswer),
             Access::Put { .. } => Ended::Unknown(Doubt::NoAnswer),
         })
     }

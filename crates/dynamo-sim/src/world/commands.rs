@@ -1,9 +1,10 @@
 //! The commands of a script. The parser has checked their form; here stands, for each, whether it
 //! is possible now and what it does.
 
-use dynamo_core::{
-    Call, ClientId, CoordinatorChoice, Duration, Endpoint, Input, Knob, NodeId, Strictness, Zone,
-};
+use dynamo_core::config::CoordinatorChoice;
+use dynamo_core::knob::Knob;
+use dynamo_core::node::library::Call;
+use dynamo_core::{ClientId, Duration, Endpoint, Input, NodeId, Strictness, Zone};
 
 use super::disk::Tear;
 use super::triggers::Conditional;

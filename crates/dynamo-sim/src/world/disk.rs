@@ -3,10 +3,9 @@
 
 use std::collections::VecDeque;
 
-use dynamo_core::storage::Content;
+use dynamo_core::storage::{Content, Recovery};
 use dynamo_core::{
-    Boot, Config, Duration, Engine, History, Key, Operation, Outcome, Recovery, Shared, Slot,
-    Store, Ticket,
+    Boot, Config, Duration, Engine, History, Key, Operation, Outcome, Shared, Slot, Store, Ticket,
 };
 
 use crate::chance::Chance;
@@ -14,13 +13,11 @@ use crate::latency::Latency;
 use crate::machine::MachineState;
 use crate::script::Setup;
 use crate::time::Time;
-pub use crate::trace::DiskFault;
-use crate::trace::EventId;
-use crate::trace::log_work;
+use crate::trace::{DiskFault, EventId, log_work};
 
 /// How many bytes of an unfinished append reach a log.
 #[derive(Clone, Copy, Debug)]
-pub enum Tear {
+pub(crate) enum Tear {
     /// A length drawn by chance.
     ByChance(Chance),
     /// This many, if there are so many.
@@ -29,7 +26,7 @@ pub enum Tear {
 
 /// An operation that waits for the disk.
 #[derive(Clone, Debug)]
-pub struct Asked {
+pub(crate) struct Asked {
     /// The event that asked.
     pub event: EventId,
     /// Names the answer.
@@ -44,7 +41,7 @@ pub struct Asked {
 
 /// One disk.
 #[derive(Clone, Debug, Default)]
-pub struct Disk {
+pub(crate) struct Disk {
     engine: Option<Engine>,
     /// In the order in which they will be done.
     queue: VecDeque<Asked>,
@@ -58,7 +55,7 @@ pub struct Disk {
 
 impl Disk {
     /// Opens the disk for a process; returns what it recovers from an earlier one.
-    pub fn open(&mut self, config: &Config, boot: Boot) -> Option<Recovery> {
+    pub(crate) fn open(&mut self, config: &Config, boot: Boot) -> Option<Recovery> {
         self.queue.clear();
         (self.busy_until, self.buffer_busy_until) = (Time::ZERO, Time::ZERO);
         let (engine, found) = match self.engine.take() {
@@ -70,7 +67,7 @@ impl Disk {
     }
 
     /// The history of the members that is stored.
-    pub fn history(&self) -> Option<&Shared<History>> {
+    pub(crate) fn history(&self) -> Option<&Shared<History>> {
         self.engine.as_ref().and_then(Engine::history)
     }
 
@@ -80,7 +77,7 @@ impl Disk {
     }
 
     /// About how many bytes a copy of it takes. Versions are shared with the trace.
-    pub fn weight(&self) -> usize {
+    pub(crate) fn weight(&self) -> usize {
         let engine = self.engine.as_ref().map_or(0, |it| it.len() * 64 + it.log_size().1 as usize);
         engine + self.queue.len() * 128
     }
@@ -99,7 +96,7 @@ impl Disk {
 
     /// The process dies. Unfinished operations are lost, except for what has reached a log, and so is
     /// the write buffer. Returns what has changed.
-    pub fn crash(
+    pub(crate) fn crash(
         &mut self,
         now: Time,
         machine: &MachineState,
@@ -130,7 +127,7 @@ impl Disk {
     }
 
     /// Whether an append is under way.
-    pub fn is_appending(&self, now: Time, machine: &MachineState) -> bool {
+    pub(crate) fn is_appending(&self, now: Time, machine: &MachineState) -> bool {
         let (Some(engine), Some(asked)) = (&self.engine, self.queue.front()) else { return false };
         asked.begins <= now
             && !refuses(machine, &asked.operation)
@@ -138,7 +135,7 @@ impl Disk {
     }
 
     /// Makes a backup. It does not hold what was only in the write buffer.
-    pub fn snapshot(&mut self) {
+    pub(crate) fn snapshot(&mut self) {
         self.backup = self.engine.clone();
         if let Some(engine) = &mut self.backup {
             engine.crash();
@@ -146,14 +143,14 @@ impl Disk {
     }
 
     /// Whether there is a backup.
-    pub fn is_backed_up(&self) -> bool {
+    pub(crate) fn is_backed_up(&self) -> bool {
         self.backup.is_some()
     }
 
     /// Sets everything back to the last backup, except for the history of the members, which is a
     /// file of its own. Returns the slots that have changed and those that cannot be read, as the
     /// next process will find them.
-    pub fn restore(&mut self) -> Vec<(DiskFault, Vec<Content>)> {
+    pub(crate) fn restore(&mut self) -> Vec<(DiskFault, Vec<Content>)> {
         let (Some(now), Some(then)) = (&self.engine, &self.backup) else { return Vec::new() };
         let (changed, rotten) = differences(now, &then.as_found());
         self.engine = Some(then.clone().with_history_of(now));
@@ -161,14 +158,14 @@ impl Disk {
     }
 
     /// Erases everything. Returns what was there.
-    pub fn wipe(&mut self) -> Vec<Content> {
+    pub(crate) fn wipe(&mut self) -> Vec<Content> {
         self.was_wiped = true;
         let slots = self.engine.take().map(|engine| engine.slots()).unwrap_or_default();
         slots.into_iter().map(|slot| (slot, None)).collect()
     }
 
     /// Breaks the replica of a key. Returns its slot, if something readable was there.
-    pub fn rot(&mut self, key: &Key, chance: Chance) -> Option<Content> {
+    pub(crate) fn rot(&mut self, key: &Key, chance: Chance) -> Option<Content> {
         let slot = Slot { store: Store::Main, key: key.clone() };
         let broken = self.engine.as_mut()?.rot(&slot, chance.bits());
         broken.then_some((slot, None))
@@ -177,7 +174,11 @@ impl Disk {
     /// Undoes the last write of a key, which may have overwritten that of another key. Returns what
     /// the next process will find: older contents, and slots that cannot be read. Slots behind the
     /// gap may have changed, too.
-    pub fn misplace(&mut self, key: &Key, over: Option<&Key>) -> Vec<(DiskFault, Vec<Content>)> {
+    pub(crate) fn misplace(
+        &mut self,
+        key: &Key,
+        over: Option<&Key>,
+    ) -> Vec<(DiskFault, Vec<Content>)> {
         let slot = |key: &Key| Slot { store: Store::Main, key: key.clone() };
         let Some(engine) = &mut self.engine else { return Vec::new() };
         let before = engine.clone();
@@ -187,13 +188,13 @@ impl Disk {
     }
 
     /// Whether a readable replica of a key is stored.
-    pub fn is_whole(&self, key: &Key) -> bool {
+    pub(crate) fn is_whole(&self, key: &Key) -> bool {
         let slot = Slot { store: Store::Main, key: key.clone() };
         self.engine.as_ref().is_some_and(|engine| engine.is_whole(&slot))
     }
 
     /// When an operation that is asked for now begins, and when it is done.
-    pub fn span(
+    pub(crate) fn span(
         &mut self,
         now: Time,
         setup: &Setup,
@@ -221,13 +222,17 @@ impl Disk {
     }
 
     /// Adds an operation in the order in which operations end.
-    pub fn enqueue(&mut self, asked: Asked) {
+    pub(crate) fn enqueue(&mut self, asked: Asked) {
         let place = self.queue.partition_point(|it| it.due <= asked.due);
         self.queue.insert(place, asked);
     }
 
     /// Carries out the operation at the head of the queue.
-    pub fn complete(&mut self, now: Time, machine: &MachineState) -> Option<(Asked, Outcome)> {
+    pub(crate) fn complete(
+        &mut self,
+        now: Time,
+        machine: &MachineState,
+    ) -> Option<(Asked, Outcome)> {
         let asked = self.queue.pop_front()?;
         let engine = self.engine.as_mut()?;
         let outcome = match refuses(machine, &asked.operation) {

@@ -1,7 +1,9 @@
 //! The faults of processes, machines, disks and single messages.
 
-use dynamo_core::storage::Content;
-use dynamo_core::{Endpoint, EngineKind, Key, MessageKind, NodeId, Subject};
+use dynamo_core::id::Subject;
+use dynamo_core::message::MessageKind;
+use dynamo_core::storage::{Content, EngineKind};
+use dynamo_core::{Endpoint, Key, NodeId};
 
 use super::disk::Tear;
 use super::flights::{FlightId, FlightState};

@@ -1,6 +1,7 @@
 //! Messages in flight.
 
-use dynamo_core::{Message, MessageName, Shared};
+use dynamo_core::message::MessageName;
+use dynamo_core::{Message, Shared};
 
 use super::event_queue::Handle;
 use crate::chance::Chance;
@@ -37,45 +38,45 @@ pub(super) struct Flights {
 
 impl Flights {
     /// The id that the next message gets from [`Flights::push`].
-    pub fn next_id(&self, sent: EventId) -> FlightId {
+    pub(crate) fn next_id(&self, sent: EventId) -> FlightId {
         let place = self.free.last().copied().unwrap_or(self.places.len() as u32);
         FlightId { sent, place }
     }
 
     /// Adds a message in the place that [`Flights::next_id`] named.
-    pub fn push(&mut self, flight: FlightState) {
+    pub(crate) fn push(&mut self, flight: FlightState) {
         match self.free.pop().and_then(|place| self.places.get_mut(place as usize)) {
             Some(place) => *place = Some(flight),
             None => self.places.push(Some(flight)),
         }
     }
 
-    pub fn len(&self) -> usize {
+    pub(crate) fn len(&self) -> usize {
         self.places.len() - self.free.len()
     }
 
-    pub fn get(&self, id: FlightId) -> Option<&FlightState> {
+    pub(crate) fn get(&self, id: FlightId) -> Option<&FlightState> {
         self.places.get(id.place as usize)?.as_ref().filter(|flight| flight.sent == id.sent)
     }
 
-    pub fn get_mut(&mut self, id: FlightId) -> Option<&mut FlightState> {
+    pub(crate) fn get_mut(&mut self, id: FlightId) -> Option<&mut FlightState> {
         let place = self.places.get_mut(id.place as usize)?;
         place.as_mut().filter(|flight| flight.sent == id.sent)
     }
 
-    pub fn remove(&mut self, id: FlightId) -> Option<FlightState> {
+    pub(crate) fn remove(&mut self, id: FlightId) -> Option<FlightState> {
         self.get(id)?;
         self.free.push(id.place);
         self.places.get_mut(id.place as usize)?.take()
     }
 
     /// How many messages this is true of.
-    pub fn count(&self, is_meant: impl Fn(&FlightState) -> bool) -> usize {
+    pub(crate) fn count(&self, is_meant: impl Fn(&FlightState) -> bool) -> usize {
         self.places.iter().flatten().filter(|flight| is_meant(flight)).count()
     }
 
     /// The messages of which this is true, in the order of sending.
-    pub fn find(&self, is_meant: impl Fn(&FlightState) -> bool) -> Vec<FlightId> {
+    pub(crate) fn find(&self, is_meant: impl Fn(&FlightState) -> bool) -> Vec<FlightId> {
         let here = self.places.iter().enumerate();
         let found = here.filter_map(|(place, flight)| {
             let flight = flight.as_ref().filter(|flight| is_meant(flight))?;

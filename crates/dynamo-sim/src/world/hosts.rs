@@ -37,7 +37,7 @@ pub(super) struct Host<A> {
 
 impl<A> Host<A> {
     /// A machine with an empty disk on which nothing runs.
-    pub fn new() -> Self {
+    pub(crate) fn new() -> Self {
         Host {
             process: None,
             boots: 0,

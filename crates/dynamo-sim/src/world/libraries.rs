@@ -1,9 +1,9 @@
 //! The libraries of clients that coordinate their own requests (6.4).
 
 use dynamo_core::collections::Map;
+use dynamo_core::node::library::{Call, Library};
 use dynamo_core::{
-    Call, ClientId, Effect, Effects, Endpoint, Library, LocalTime, Message, NodeId, RequestId,
-    Shared, Timer,
+    ClientId, Effect, Effects, Endpoint, LocalTime, Message, NodeId, RequestId, Shared, Timer,
 };
 
 use super::event_queue::Handle;

@@ -1,6 +1,7 @@
 //! Changes of the members that an administrator orders (4.8.1).
 
-use dynamo_core::{BadChange, Change, Fact, Input, Membership, NodeId};
+use dynamo_core::membership::Membership;
+use dynamo_core::{BadChange, Change, Fact, Input, NodeId};
 
 use super::hosts::Host;
 use super::{Actor, World};

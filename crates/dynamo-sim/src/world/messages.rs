@@ -1,6 +1,8 @@
 //! Messages: sent, in flight, arriving or lost.
 
-use dynamo_core::{Endpoint, Input, Message, MessageName, Shared, Subject, wire};
+use dynamo_core::id::Subject;
+use dynamo_core::message::MessageName;
+use dynamo_core::{Endpoint, Input, Message, Shared, wire};
 
 use super::flights::{FlightId, FlightState};
 use super::network::Delivery;

@@ -2,17 +2,18 @@
 //!
 //! Latency, loss and copies are drawn when a message is sent. Cuts and crashes count when it arrives.
 
+use dynamo_core::Duration;
 use dynamo_core::collections::Map;
-use dynamo_core::{Duration, MessageName};
+use dynamo_core::message::MessageName;
 
 use crate::chance::Chance;
 use crate::hold::reference;
-pub use crate::links::Links;
+use crate::links::Links;
 use crate::rate::Rate;
 use crate::script::{MessageFault, MessageRef, Setup};
-use crate::settings::Settings;
 use crate::time::Time;
 use crate::trace::Loss;
+use crate::view::Settings;
 
 /// When a message arrives, or how it is lost.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -49,7 +50,7 @@ pub struct Network {
 
 impl Network {
     /// Applies a fault to the next message of this name.
-    pub fn fault_next(&mut self, message: MessageRef, fault: MessageFault) {
+    pub(crate) fn fault_next(&mut self, message: MessageRef, fault: MessageFault) {
         self.faults.insert(message, fault);
     }
 

@@ -1,9 +1,9 @@
 //! The operations of clients: they begin at a node that a load balancer chooses, or at the client's
 //! own library, are retried after silence, and end.
 
-use dynamo_core::node::get::Get;
-use dynamo_core::node::put::{Hop, Put};
-use dynamo_core::{Call, Duration, Message, NodeId, RequestId, Shared};
+use dynamo_core::message::{Get, Hop, Put};
+use dynamo_core::node::library::Call;
+use dynamo_core::{Duration, Message, NodeId, RequestId, Shared};
 
 use super::clients::{Clients, Held, OpenOperation};
 use super::{Actor, QueuedEvent, World};

@@ -5,7 +5,7 @@ use std::marker::PhantomData;
 use dynamo_core::{ClientId, NodeId};
 
 /// An id that is a small number.
-pub trait Numbered: Copy {
+pub(crate) trait Numbered: Copy {
     /// The number.
     fn number(self) -> u16;
     /// The id with this number.
@@ -34,7 +34,7 @@ impl Numbered for ClientId {
 
 /// A map with a place for every number.
 #[derive(Clone, Debug)]
-pub struct Table<K, T> {
+pub(crate) struct Table<K, T> {
     places: Vec<Option<Box<T>>>,
     names: PhantomData<K>,
 }
@@ -47,22 +47,22 @@ impl<K, T> Default for Table<K, T> {
 
 impl<K: Numbered, T> Table<K, T> {
     /// Sets a value.
-    pub fn insert(&mut self, name: K, item: T) {
+    pub(crate) fn insert(&mut self, name: K, item: T) {
         *self.place(name) = Some(Box::new(item));
     }
 
     /// A value.
-    pub fn get(&self, name: K) -> Option<&T> {
+    pub(crate) fn get(&self, name: K) -> Option<&T> {
         self.places.get(usize::from(name.number()))?.as_deref()
     }
 
     /// A value.
-    pub fn get_mut(&mut self, name: K) -> Option<&mut T> {
+    pub(crate) fn get_mut(&mut self, name: K) -> Option<&mut T> {
         self.places.get_mut(usize::from(name.number()))?.as_deref_mut()
     }
 
     /// A value, which is created if there is none.
-    pub fn get_or_default(&mut self, name: K) -> &mut T
+    pub(crate) fn get_or_default(&mut self, name: K) -> &mut T
     where
         T: Default,
     {
@@ -70,22 +70,22 @@ impl<K: Numbered, T> Table<K, T> {
     }
 
     /// Whether there is a value.
-    pub fn has(&self, name: K) -> bool {
+    pub(crate) fn has(&self, name: K) -> bool {
         self.get(name).is_some()
     }
 
     /// How many there are.
-    pub fn len(&self) -> usize {
+    pub(crate) fn len(&self) -> usize {
         self.values().count()
     }
 
     /// All values, in the order of their ids.
-    pub fn values(&self) -> impl Iterator<Item = &T> {
+    pub(crate) fn values(&self) -> impl Iterator<Item = &T> {
         self.places.iter().flatten().map(Box::as_ref)
     }
 
     /// All ids, in order.
-    pub fn names(&self) -> impl Iterator<Item = K> {
+    pub(crate) fn names(&self) -> impl Iterator<Item = K> {
         let places = (0..).zip(&self.places).filter(|(_, item)| item.is_some());
         places.map(|(number, _)| K::of_number(number))
     }

@@ -20,7 +20,6 @@ pub enum Limit {
     /// [`MAX_PUTS_PER_KEY`]. The run continues without the further puts.
     Puts,
     /// The limit on work, whose [name](Limit::name) is `work`.
-    #[doc(hidden)]
     Work,
 }
 

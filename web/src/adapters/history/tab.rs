@@ -10,13 +10,13 @@ use crate::platform::location::Form;
 /// A sandbox refuses every write, and Safari those beyond its rate limit. `Entries` notices that by
 /// reading the entry again, so the errors are of no use here.
 #[derive(Default)]
-pub struct Tab {
+pub(crate) struct Tab {
     /// The hash of the current place. Without one, an entry keeps the address that it has.
     pub hash: Option<String>,
 }
 
 /// Whether the page has the history to itself. An iframe would add its entries to its host's.
-pub fn has_own_history() -> bool {
+pub(crate) fn has_own_history() -> bool {
     let is_top = window().top().is_ok_and(|top| top == Some(window()));
     is_top && Form::of_the_address() != Form::Embed
 }

@@ -12,15 +12,15 @@ const FREE_PLAY: &str = "#free";
 const MOST_VISITS: usize = 50;
 
 /// Stands for the user's own run, in place of a handle.
-pub const OWN_RUN: u32 = 0;
+pub(crate) const OWN_RUN: u32 = 0;
 
 /// The handle of the open run, or [`OWN_RUN`].
-pub fn run_of(session: &Session) -> u32 {
+pub(crate) fn run_of(session: &Session) -> u32 {
     if session.is_own() { OWN_RUN } else { session.handle() }
 }
 
 /// The gallery or the Laboratory that covers it.
-pub fn section_of(session: &Session) -> Option<Tool> {
+pub(crate) fn section_of(session: &Session) -> Option<Tool> {
     session.selection.tool.filter(|tool| tool.is_full_width())
 }
 
@@ -33,17 +33,21 @@ struct Visit {
 
 /// The latest of them.
 #[derive(Default)]
-pub struct Visits(Vec<Visit>);
+pub(crate) struct Visits(Vec<Visit>);
 
 impl Visits {
     /// Whether this run is among them.
-    pub fn has(&self, run: u32) -> bool {
+    pub(crate) fn has(&self, run: u32) -> bool {
         self.0.iter().any(|visit| visit.run == run)
     }
 
     /// Notes the open run, and returns the hash for it. `arrived_at` is the hash that has opened it,
     /// if the browser has. `None` leaves the address as it is.
-    pub fn hash_for(&mut self, session: &Session, arrived_at: Option<String>) -> Option<String> {
+    pub(crate) fn hash_for(
+        &mut self,
+        session: &Session,
+        arrived_at: Option<String>,
+    ) -> Option<String> {
         let run = run_of(session);
         let section = section_of(session);
         if run != OWN_RUN && !self.has(run) {

@@ -10,14 +10,14 @@ use yew::functional::UseForceUpdateHandle;
 const PATIENCE: u32 = 5_000;
 
 /// Renders the page again when its time is up, unless it is dropped before.
-pub struct Wait {
+pub(crate) struct Wait {
     is_overdue: Rc<Cell<bool>>,
     _timer: Timeout,
 }
 
 impl Wait {
     /// Starts the timer.
-    pub fn begin(page: UseForceUpdateHandle) -> Wait {
+    pub(crate) fn begin(page: UseForceUpdateHandle) -> Wait {
         let is_overdue = Rc::new(Cell::new(false));
         let timer = Timeout::new(PATIENCE, {
             let is_overdue = is_overdue.clone();
@@ -30,7 +30,7 @@ impl Wait {
     }
 
     /// Whether its time is up.
-    pub fn is_overdue(&self) -> bool {
+    pub(crate) fn is_overdue(&self) -> bool {
         self.is_overdue.get()
     }
 }

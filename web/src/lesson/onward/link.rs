@@ -6,7 +6,7 @@ use crate::kit::prelude::*;
 use crate::platform::location::{base, is_embedded};
 
 /// A link to a lesson, a chapter, an example, a term or a practice set.
-pub struct Link {
+pub(crate) struct Link {
     /// What a new tab opens: the address after the `#`.
     pub fragment: String,
     /// Opens the same on this page, where the user's work and Undo stay.
@@ -15,12 +15,12 @@ pub struct Link {
 
 impl Link {
     /// A link to a route that is built into the page.
-    pub fn new(route: &Route, on_open: Callback<MouseEvent>) -> Link {
+    pub(crate) fn new(route: &Route, on_open: Callback<MouseEvent>) -> Link {
         Link { fragment: route.fragment().unwrap_or_default(), on_open }
     }
 
     /// The element.
-    pub fn draw(self, class: &'static str, tooltip: Option<String>, content: Html) -> Html {
+    pub(crate) fn draw(self, class: &'static str, tooltip: Option<String>, content: Html) -> Html {
         let Link { fragment, on_open } = self;
         // A new tab gets the whole page, and not an embed.
         let page = if is_embedded() { base() } else { String::new() };

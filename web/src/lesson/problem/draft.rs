@@ -13,7 +13,7 @@ pub(super) struct Draft {
 
 impl Draft {
     /// The stored draft of the problem at `step`, or else an empty one.
-    pub fn load(homework: &Homework, practice: &Practice, step: usize) -> Draft {
+    pub(crate) fn load(homework: &Homework, practice: &Practice, step: usize) -> Draft {
         let task = step + 1;
         let stored = homework.note(Note::Problem, task);
         let mut responses: Vec<String> = stored.lines().map(String::from).collect();
@@ -22,18 +22,18 @@ impl Draft {
         Draft { task, responses }
     }
 
-    pub fn responses(&self) -> &[String] {
+    pub(crate) fn responses(&self) -> &[String] {
         &self.responses
     }
 
     /// Changes the response to one part, and stores the draft.
-    pub fn set(&mut self, homework: &mut Homework, part: usize, response: String) {
+    pub(crate) fn set(&mut self, homework: &mut Homework, part: usize, response: String) {
         self.responses[part] = response;
         homework.keep_note(Note::Problem, self.task, &self.responses.join("\n"));
     }
 
     /// Removes it from storage, once the results have the answer.
-    pub fn forget(&self, homework: &mut Homework) {
+    pub(crate) fn forget(&self, homework: &mut Homework) {
         homework.keep_note(Note::Problem, self.task, "");
     }
 }

@@ -34,7 +34,7 @@ pub(super) fn question(problem: &Problem) -> Option<Html> {
 }
 
 /// The ring of the open problem, for the stage, which has no run until the problem is answered.
-pub fn asked(session: &Session) -> Html {
+pub(crate) fn asked(session: &Session) -> Html {
     let ring = session.document.lesson().and_then(Study::problem).and_then(question);
     html! { if let Some(ring) = ring { <div class="problem-asked">{ ring }</div> } }
 }
@@ -42,7 +42,7 @@ pub fn asked(session: &Session) -> Html {
 /// The same with the answer, once that is given. A small stage shows it in place of the run, whose
 /// nodes, ranks and positions would all look alike there, unless the student replays that.
 #[hook]
-pub fn use_answered(session: &Session) -> Option<Html> {
+pub(crate) fn use_answered(session: &Session) -> Option<Html> {
     let is_replayed = use_replay(session);
     if session.reading().is_asking() || session.is_lecture() {
         return None;

@@ -26,7 +26,7 @@ use crate::state::store::Dispatch;
 ///
 /// It makes way for a card or a tool. Where it covers the ring, it also closes at any action.
 #[hook]
-pub fn use_more(session: &Session, shown: &Shown, width: Width) -> UseStateHandle<bool> {
+pub(crate) fn use_more(session: &Session, shown: &Shown, width: Width) -> UseStateHandle<bool> {
     let is_open = use_state_eq(|| false);
     let covers_ring = width < Width::Fields;
     let covered = covers_ring.then_some((Rc::as_ptr(&shown.tree), session.selection.topic()));
@@ -44,7 +44,7 @@ pub fn use_more(session: &Session, shown: &Shown, width: Width) -> UseStateHandl
 
 /// The row of actions as the request form gets it.
 #[hook]
-pub fn use_row(layout: &Layout, is_open: UseStateHandle<bool>) -> Row {
+pub(crate) fn use_row(layout: &Layout, is_open: UseStateHandle<bool>) -> Row {
     let of_more = layout.regions.find(|part| part == regions::Part::More);
     // A new callback would render the form again in every frame.
     let place = use_callback((region_of_row(layout), of_more), |(row, more), (of_row, of_more)| {
@@ -58,7 +58,12 @@ fn region_of_row(layout: &Layout) -> Option<&'static str> {
 }
 
 /// The controls of free play, or those of an exercise.
-pub fn actions(situation: Situation<'_>, layout: &Layout, row: Row, dispatch: &Dispatch) -> Html {
+pub(crate) fn actions(
+    situation: Situation<'_>,
+    layout: &Layout,
+    row: Row,
+    dispatch: &Dispatch,
+) -> Html {
     let Situation { session, shown, surface, .. } = situation;
     if let Some(controls) = surface.chosen {
         let faults = html! { <ChosenControls shown={shown.in_turn()} {controls} /> };
@@ -105,12 +110,12 @@ fn free_play(situation: Situation<'_>, row: Row, dispatch: &Dispatch) -> Html {
     }
 }
 
-pub fn quiet_button(text: &str, onclick: Callback<MouseEvent>) -> Html {
+pub(crate) fn quiet_button(text: &str, onclick: Callback<MouseEvent>) -> Html {
     tag::button("button is-small is-quiet", text, onclick)
 }
 
 /// Returns to what the address opens.
-pub fn reset(dispatch: &Dispatch) -> Callback<MouseEvent> {
+pub(crate) fn reset(dispatch: &Dispatch) -> Callback<MouseEvent> {
     let dispatch = dispatch.clone();
     Callback::from(move |_| {
         let opening = address::asked(&hash()).unwrap_or(Action::Navigate(Navigate::Reset));

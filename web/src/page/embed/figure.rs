@@ -23,7 +23,7 @@ fn has_autoplay() -> bool {
 
 /// Follows `?autoplay` when the centre of the embed comes into view. Returns the mark of that centre.
 #[hook]
-pub fn use_autoplay(remote: &Rc<Remote>) -> Html {
+pub(crate) fn use_autoplay(remote: &Rc<Remote>) -> Html {
     let centre = use_node_ref();
     let is_in_view = use_intersection(Some(centre.clone()));
     let is_still = use_media(REDUCED_MOTION);
@@ -38,7 +38,12 @@ pub fn use_autoplay(remote: &Rc<Remote>) -> Html {
 }
 
 /// Merge for `?merge`, and Pause unless the time bar has it.
-pub fn corner(remote: &Rc<Remote>, shown: &Shown, dispatch: &Dispatch, surface: Surface) -> Html {
+pub(crate) fn corner(
+    remote: &Rc<Remote>,
+    shown: &Shown,
+    dispatch: &Dispatch,
+    surface: Surface,
+) -> Html {
     if surface.time_bar && !surface.merge {
         return Html::default();
     }
@@ -63,7 +68,7 @@ pub fn corner(remote: &Rc<Remote>, shown: &Shown, dispatch: &Dispatch, surface: 
 }
 
 /// The wrong line and its remedy, in place of the figure.
-pub fn script_error(error: &ScriptError, node: NodeRef) -> Html {
+pub(crate) fn script_error(error: &ScriptError, node: NodeRef) -> Html {
     html! {
         <main class="script-error" ref={node}>
             <h1>{ "This figure cannot be shown" }</h1>

@@ -12,7 +12,7 @@ const STACKED: f64 = 400.0;
 
 /// What the stage shows. The caption is always there.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Fit {
+pub(crate) enum Fit {
     /// The ring alone.
     Ring,
     /// The ring, with the view beside it.
@@ -28,7 +28,7 @@ pub enum Fit {
 impl Fit {
     /// What fits a stage of this size. `switched` is what the student has asked for with the switch.
     /// A view that `is_pinned` is the subject of a figure, and stays while something plays.
-    pub fn of(
+    pub(crate) fn of(
         session: &Session,
         shown: &Shown,
         view: Option<Tab>,
@@ -69,17 +69,17 @@ impl Fit {
     }
 
     /// Whether the view has the stage.
-    pub fn is_staged(self) -> bool {
+    pub(crate) fn is_staged(self) -> bool {
         !matches!(self, Fit::Ring | Fit::RingAndView)
     }
 
     /// Whether the two are side by side, so that nobody has to switch between them.
-    pub fn is_wide(self) -> bool {
+    pub(crate) fn is_wide(self) -> bool {
         matches!(self, Fit::RingAndView | Fit::ViewAndRing)
     }
 
     /// Its class in `embed.css`.
-    pub fn class(self) -> &'static str {
+    pub(crate) fn class(self) -> &'static str {
         match self {
             Fit::Ring => "is-ring",
             Fit::RingAndView => "is-ring-and-view",
@@ -91,6 +91,6 @@ impl Fit {
 }
 
 /// Whether the student is working on an exercise.
-pub fn is_exercise(session: &Session) -> bool {
+pub(crate) fn is_exercise(session: &Session) -> bool {
     session.document.study().is_some_and(Study::is_at_exercise) && !session.is_step_over()
 }

@@ -10,7 +10,7 @@ use crate::platform::frame::text_option;
 use crate::state::surface::Surface;
 
 /// What the author has written in the fragment of the address.
-pub struct Authored {
+pub(crate) struct Authored {
     pub heading: Option<String>,
     pub description: Option<String>,
     pub view: Option<String>,
@@ -18,7 +18,7 @@ pub struct Authored {
 
 /// A lesson rewrites the URL at each step, so it is read once. It does not apply to the next lesson.
 #[hook]
-pub fn use_authored(session: &Session) -> Rc<Authored> {
+pub(crate) fn use_authored(session: &Session) -> Rc<Authored> {
     let lesson = session.document.study().map(|study| study.id.clone());
     use_memo(lesson.ok_or(session.document.opened), |_| Authored {
         heading: text_option("heading"),
@@ -28,7 +28,7 @@ pub fn use_authored(session: &Session) -> Rc<Authored> {
 }
 
 /// The author's heading, or else the name of what is open. A figure has no title by itself.
-pub fn title(session: &Session, surface: Surface, authored: &Authored) -> Option<String> {
+pub(crate) fn title(session: &Session, surface: Surface, authored: &Authored) -> Option<String> {
     if authored.heading.is_some() || !surface.time_bar {
         return authored.heading.clone();
     }
@@ -47,7 +47,7 @@ pub fn title(session: &Session, surface: Surface, authored: &Authored) -> Option
 }
 
 /// From any step, the full page would show the solutions at no cost.
-pub fn has_points_at_stake(session: &Session, credit: Credit) -> bool {
+pub(crate) fn has_points_at_stake(session: &Session, credit: Credit) -> bool {
     let Some(study) = session.document.study() else { return false };
     if study.preview_end.is_some() {
         return true;
@@ -58,13 +58,17 @@ pub fn has_points_at_stake(session: &Session, credit: Credit) -> bool {
 }
 
 /// Whether the student has a score that the full page would not know of.
-pub fn has_private_score(session: &Session, credit: Credit) -> bool {
+pub(crate) fn has_private_score(session: &Session, credit: Credit) -> bool {
     let Some(study) = session.document.study() else { return false };
     credit == Credit::Private && session.results(study).has_work()
 }
 
 /// The head, unless it would be empty.
-pub fn head(title: Option<String>, description: Option<&str>, buttons: Option<Html>) -> Html {
+pub(crate) fn head(
+    title: Option<String>,
+    description: Option<&str>,
+    buttons: Option<Html>,
+) -> Html {
     let is_untitled = title.is_none() && description.is_none();
     if is_untitled && buttons.is_none() {
         return Html::default();

@@ -7,7 +7,7 @@ use dynamo_session::course::study::Reader;
 use dynamo_session::selection::topic::Topic;
 use dynamo_session::session::{Action, Playback, Select, Session};
 use dynamo_session::shown::cover;
-use dynamo_sim::link::Link;
+use dynamo_sim::history::link::Link;
 use gloo_utils::{document, window};
 use wasm_bindgen::prelude::*;
 use web_sys::HtmlElement;
@@ -30,7 +30,7 @@ const SLIDE: i32 = 560;
 
 /// Follows `dynamo.set` and the slide events of reveal.js.
 #[hook]
-pub fn use_commands(dispatch: &Dispatch, theme: &UseStateHandle<Theme>) {
+pub(crate) fn use_commands(dispatch: &Dispatch, theme: &UseStateHandle<Theme>) {
     let (dispatch, theme) = (dispatch.clone(), theme.clone());
     let mode = use_mut_ref(|| text_option("mode").as_deref().and_then(Topic::named));
     use_messages(move |message| match field(&message, "subject").as_string().as_deref() {
@@ -96,7 +96,7 @@ fn set_playing(dispatch: &Dispatch, play: bool) {
 
 /// The page around hears how high the frame should be: now, and whenever its size or `parts` change.
 #[hook]
-pub fn use_height(node: &NodeRef, parts: (bool, Option<usize>)) {
+pub(crate) fn use_height(node: &NodeRef, parts: (bool, Option<usize>)) {
     let size = use_size(node);
     use_effect_with((size, parts, node.clone()), |(.., node)| {
         if let Some(embed) = node.cast::<HtmlElement>() {
@@ -133,7 +133,7 @@ fn wanted_height(embed: &HtmlElement) -> i32 {
 /// A run that nobody has started is printed at the moment that it is about. Returns whether that
 /// moment is shown.
 #[hook]
-pub fn use_printing(dispatch: &Dispatch, is_unplayed: bool) -> bool {
+pub(crate) fn use_printing(dispatch: &Dispatch, is_unplayed: bool) -> bool {
     let on_screen = use_mut_ref(|| None::<std::rc::Rc<Session>>);
     let is_printing = on_screen.borrow().is_some();
     use_window_event("beforeprint", {
@@ -156,7 +156,7 @@ pub fn use_printing(dispatch: &Dispatch, is_unplayed: bool) -> bool {
 }
 
 /// Gives the keyboard back to the page around this one.
-pub fn let_go() {
+pub(crate) fn let_go() {
     let focused = document().active_element().and_then(|it| it.dyn_into::<HtmlElement>().ok());
     if let Some(element) = focused {
         // An element that cannot let go keeps the keyboard.

@@ -18,7 +18,7 @@ const WIDE_AND_LOW: (f64, f64) = (f64::MAX, 0.0);
 
 /// The room that the iframe has.
 #[derive(Clone, Copy)]
-pub struct Space {
+pub(crate) struct Space {
     /// What its row of actions has room for.
     pub width: Width,
     /// Whether a card or a tool has room beside both a text and the ring.
@@ -33,7 +33,7 @@ pub struct Space {
 
 /// What the address and the reader have asked for.
 #[derive(Clone, Copy, Default)]
-pub struct Choices {
+pub(crate) struct Choices {
     /// Whether the address selects a view.
     pub has_view: bool,
     /// Whether it has `view=none`, which keeps the run's own views closed.
@@ -47,14 +47,14 @@ pub struct Choices {
 
 /// What has the stage.
 #[derive(Clone, Copy, PartialEq)]
-pub enum Subject {
+pub(crate) enum Subject {
     Ring,
     View,
 }
 
 /// All that a layout depends on.
 #[derive(Clone, Copy)]
-pub struct Situation<'a> {
+pub(crate) struct Situation<'a> {
     pub session: &'a Session,
     pub shown: &'a Shown,
     pub surface: Surface,
@@ -63,7 +63,7 @@ pub struct Situation<'a> {
 }
 
 /// What an embed shows, and where.
-pub struct Layout {
+pub(crate) struct Layout {
     pub wanted: Wanted,
     pub regions: Regions,
     /// The view that shares the stage with the ring.
@@ -82,7 +82,7 @@ pub struct Layout {
 }
 
 impl Situation<'_> {
-    pub fn layout(self) -> Layout {
+    pub(crate) fn layout(self) -> Layout {
         let view = self.view();
         let fit = self.fit(view);
         let wanted = self.wanted();

@@ -9,7 +9,7 @@ use crate::platform::location::UNGRADED;
 use crate::state::store::{Dispatch, use_dispatch};
 
 #[derive(PartialEq, Properties)]
-pub struct OpenLinkProps {
+pub(crate) struct OpenLinkProps {
     /// Whether the embed is a graded activity, which its copy must not be mistaken for.
     pub is_graded: bool,
     /// Whether the student has a score that only this embed keeps.
@@ -19,7 +19,7 @@ pub struct OpenLinkProps {
 /// A link to the playground with the run as it is now. Its address is found when somebody is
 /// about to follow it: while time passes it would change with every frame.
 #[component]
-pub fn OpenLink(&OpenLinkProps { is_graded, has_score }: &OpenLinkProps) -> Html {
+pub(crate) fn OpenLink(&OpenLinkProps { is_graded, has_score }: &OpenLinkProps) -> Html {
     let (node, dispatch) = (use_node_ref(), use_dispatch());
     let aim = |dispatch: Dispatch, node: NodeRef| {
         Callback::from(move |event: MouseEvent| {

@@ -31,7 +31,7 @@ use crate::timeline::health::HealthPanel;
 use crate::views::Views;
 
 /// What the parts are drawn from.
-pub struct Drawing<'a> {
+pub(crate) struct Drawing<'a> {
     pub situation: Situation<'a>,
     pub layout: &'a Layout,
     /// The session that the ring shows: the situation's, or else its poster.
@@ -42,7 +42,11 @@ pub struct Drawing<'a> {
 }
 
 impl Drawing<'_> {
-    pub fn header(&self, authored: &Authored, switch: UseStateSetter<Option<Subject>>) -> Html {
+    pub(crate) fn header(
+        &self,
+        authored: &Authored,
+        switch: UseStateSetter<Option<Subject>>,
+    ) -> Html {
         let Situation { session, surface, .. } = self.situation;
         let buttons = surface.time_bar.then(|| {
             html! {
@@ -75,7 +79,7 @@ impl Drawing<'_> {
     }
 
     /// The text of a slide, a lesson or the tour.
-    pub fn desk(&self) -> Html {
+    pub(crate) fn desk(&self) -> Html {
         let Situation { session, shown, surface, choices, .. } = self.situation;
         let is_playing = session.player.is_playing();
         let credit = if choices.has_clicker { Credit::Hidden } else { self.credit };
@@ -93,7 +97,7 @@ impl Drawing<'_> {
     }
 
     /// The ring, and the view or the drawing that shares its region.
-    pub fn stage(&self, node: NodeRef) -> Html {
+    pub(crate) fn stage(&self, node: NodeRef) -> Html {
         let Situation { session, shown, surface, .. } = self.situation;
         html! {
             <div class={classes!("embed-stage", self.layout.fit.class())} ref={node}>
@@ -145,7 +149,7 @@ impl Drawing<'_> {
         self.situation.shown.chart().map(|report| html! { <Totals {report} /> })
     }
 
-    pub fn chart(&self) -> Option<Html> {
+    pub(crate) fn chart(&self) -> Option<Html> {
         if !self.layout.has_chart {
             return None;
         }
@@ -156,7 +160,7 @@ impl Drawing<'_> {
     }
 
     /// The notes, if they have no room below the ring.
-    pub fn notice(&self) -> Html {
+    pub(crate) fn notice(&self) -> Html {
         if self.are_notes_below_ring() { Html::default() } else { self.notes() }
     }
 

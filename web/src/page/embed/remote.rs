@@ -26,7 +26,7 @@ use crate::state::store::Dispatch;
 const READING: u32 = 1_200;
 
 /// The host's hold on the open run.
-pub struct Remote {
+pub(crate) struct Remote {
     /// Why there is no run to show.
     pub script_error: Option<ScriptError>,
     dispatch: Dispatch,
@@ -46,7 +46,7 @@ pub struct Remote {
 
 /// Follows the host's commands. Printing shows a moment that the reader has not reached.
 #[hook]
-pub fn use_remote(dispatch: &Dispatch, is_printing: bool) -> Rc<Remote> {
+pub(crate) fn use_remote(dispatch: &Dispatch, is_printing: bool) -> Rc<Remote> {
     let session = dispatch.session();
     let embed = use_force_update();
     let remote = use_memo(session.document.opened, |_| Remote::new(dispatch, embed));
@@ -104,17 +104,17 @@ impl Remote {
     }
 
     /// Whether something plays, or is about to.
-    pub fn is_moving(&self) -> bool {
+    pub(crate) fn is_moving(&self) -> bool {
         self.dispatch.session().player.is_playing() || self.queue.borrow().is_running()
     }
 
     /// Whether it was paused while it was moving.
-    pub fn is_interrupted(&self) -> bool {
+    pub(crate) fn is_interrupted(&self) -> bool {
         self.is_interrupted.get()
     }
 
     /// Resumes the queue, or else plays the run.
-    pub fn play(&self) {
+    pub(crate) fn play(&self) {
         if self.queue.borrow().is_empty() {
             self.dispatch.replace(figure::play(&self.dispatch.session()));
         } else {
@@ -124,7 +124,7 @@ impl Remote {
     }
 
     /// Plays a run that nobody has played or directed.
-    pub fn autoplay(&self) {
+    pub(crate) fn autoplay(&self) {
         let session = self.dispatch.session();
         if !self.has_begun.get() && !session.is_own() && session.document.study().is_none() {
             self.play();
@@ -132,7 +132,7 @@ impl Remote {
     }
 
     /// Pauses the run and the queue.
-    pub fn pause(&self) {
+    pub(crate) fn pause(&self) {
         if self.is_moving() {
             self.is_interrupted.set(true);
             self.queue.borrow_mut().pause();
@@ -142,7 +142,7 @@ impl Remote {
     }
 
     /// The buttons of `?power`.
-    pub fn power(self: &Rc<Self>) -> Option<Power> {
+    pub(crate) fn power(self: &Rc<Self>) -> Option<Power> {
         let remote = self.clone();
         Query::current().has_power.then(|| Power {
             waiting: self.queue.borrow().waiting_nodes(),

@@ -8,24 +8,24 @@ use wasm_bindgen::JsValue;
 use crate::platform::frame::{object, tell};
 
 /// The embed takes commands from now on.
-pub fn ready() {
+pub(crate) fn ready() {
     tell(&[("subject", "dynamo.ready".into())]);
 }
 
 /// The playhead has passed the end of a request.
-pub fn result(result: &RequestResult) {
+pub(crate) fn result(result: &RequestResult) {
     let [client, operation, key, outcome, values] = fields(result);
     tell(&[("subject", "dynamo.result".into()), client, operation, key, outcome, values]);
 }
 
 /// A command or the script has a problem.
-pub fn error(message: &str, line: Option<&str>) {
+pub(crate) fn error(message: &str, line: Option<&str>) {
     let line = line.map_or(JsValue::NULL, JsValue::from);
     tell(&[("subject", "dynamo.error".into()), ("message", message.into()), ("line", line)]);
 }
 
 /// A call of `queue` has ended.
-pub fn settled(id: JsValue, outcome: Result<Vec<RequestResult>, Rejection>) {
+pub(crate) fn settled(id: JsValue, outcome: Result<Vec<RequestResult>, Rejection>) {
     match outcome {
         Ok(results) => {
             let results: Array = results.iter().map(|result| object(&fields(result))).collect();
@@ -39,7 +39,7 @@ pub fn settled(id: JsValue, outcome: Result<Vec<RequestResult>, Rejection>) {
 }
 
 /// Responds to a call of `link`.
-pub fn link(id: JsValue, url: Result<String, String>) {
+pub(crate) fn link(id: JsValue, url: Result<String, String>) {
     match url {
         Ok(url) => tell(&[("subject", "dynamo.url".into()), ("id", id), ("url", url.into())]),
         Err(message) => rejected(id, "Error", &message),
@@ -47,7 +47,7 @@ pub fn link(id: JsValue, url: Result<String, String>) {
 }
 
 /// A reset has discarded a call of `queue`.
-pub fn aborted(id: JsValue) {
+pub(crate) fn aborted(id: JsValue) {
     rejected(id, "AbortError", "The figure was reset.");
 }
 

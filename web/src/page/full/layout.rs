@@ -11,7 +11,7 @@ use crate::platform::skip;
 
 /// What the page shows, and where.
 #[derive(Clone, Copy)]
-pub struct Layout {
+pub(crate) struct Layout {
     pub room: Room,
     pub wanted: Wanted,
     pub regions: Regions,
@@ -20,7 +20,7 @@ pub struct Layout {
 }
 
 impl Layout {
-    pub fn of(session: &Session, shown: &Shown, room: Room) -> Layout {
+    pub(crate) fn of(session: &Session, shown: &Shown, room: Room) -> Layout {
         let wanted = wanted(session, shown, room);
         let is_enlarged = wanted.is_staged || session.selection.has_whole_view();
         Layout {
@@ -31,12 +31,12 @@ impl Layout {
         }
     }
 
-    pub fn is_wide(&self) -> bool {
+    pub(crate) fn is_wide(&self) -> bool {
         self.room != Room::Compact
     }
 
     /// The room that a tool or a card can take.
-    pub fn panel_size(&self) -> Size {
+    pub(crate) fn panel_size(&self) -> Size {
         if self.is_wide() {
             Size::Stage(self.wanted.is_staged)
         } else {
@@ -45,7 +45,7 @@ impl Layout {
     }
 
     /// Whether the stage has room for the cluster's status.
-    pub fn has_status(&self) -> bool {
+    pub(crate) fn has_status(&self) -> bool {
         // The ring keeps its size while an explanation covers the controls.
         let is_explaining = self.is_wide() && self.regions.panel == Some(Part::Card);
         (self.has_controls_in_view() || is_explaining) && !self.wanted.has_replay
@@ -56,12 +56,12 @@ impl Layout {
     }
 
     /// The open tool, unless something covers it.
-    pub fn visible_tool(&self) -> Option<Tool> {
+    pub(crate) fn visible_tool(&self) -> Option<Tool> {
         self.regions.find(|part| matches!(part, Part::Tool(_))).and(self.wanted.tool)
     }
 
     /// The targets of the links that skip to a part of the page.
-    pub fn skips(&self) -> Vec<skip::Target> {
+    pub(crate) fn skips(&self) -> Vec<skip::Target> {
         let mut skips = vec![skip::CONTENT];
         if !self.regions.is_timed() {
             return skips;

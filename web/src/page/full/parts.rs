@@ -27,7 +27,7 @@ use crate::state::surface::Surface;
 use crate::views::Views;
 
 /// What the parts are drawn from.
-pub struct Drawing<'a> {
+pub(crate) struct Drawing<'a> {
     pub session: &'a Rc<Session>,
     pub shown: &'a Shown,
     /// What the views show. It lags behind while the run changes too quickly to be read.
@@ -38,7 +38,7 @@ pub struct Drawing<'a> {
 }
 
 impl Drawing<'_> {
-    pub fn header(&self, on_open: Callback<Open>) -> Html {
+    pub(crate) fn header(&self, on_open: Callback<Open>) -> Html {
         let Drawing { session, surface, layout, dispatch, .. } = *self;
         // A compact window has no column for the switch of modes.
         let has_menu = surface.modes && !layout.is_wide() && layout.regions.is_timed();
@@ -58,7 +58,7 @@ impl Drawing<'_> {
     }
 
     /// Where a presented run is. A slide says that by itself.
-    pub fn footer(&self) -> Html {
+    pub(crate) fn footer(&self) -> Html {
         html! {
             if self.is_presented_run() { <footer class="present-place">{ slide::position(self.session) }</footer> }
         }
@@ -68,13 +68,13 @@ impl Drawing<'_> {
         self.surface.is_presenting && self.session.offers().controls
     }
 
-    pub fn desk(&self) -> Html {
+    pub(crate) fn desk(&self) -> Html {
         let views = if self.layout.has_views_in_desk { self.views() } else { None };
         let is_wide = self.layout.is_wide();
         desk(self.session, self.shown, self.dispatch, is_wide, views.unwrap_or_default())
     }
 
-    pub fn ring(&self) -> Html {
+    pub(crate) fn ring(&self) -> Html {
         let Drawing { session, shown, surface, layout, .. } = *self;
         if layout.wanted.is_text_only {
             return problem::figure::asked(session);
@@ -86,7 +86,7 @@ impl Drawing<'_> {
     }
 
     /// The status, and the notes if they have no room below the ring.
-    pub fn notice(&self) -> Html {
+    pub(crate) fn notice(&self) -> Html {
         let notes = if self.are_notes_below_ring() { Html::default() } else { self.notes() };
         let status = if self.layout.has_status() { self.shown.status.clone() } else { None };
         html! { <>{ notes }<ClusterStatus {status} place={Place::Stage} /></> }
@@ -108,7 +108,7 @@ impl Drawing<'_> {
     }
 
     /// The region of the views. Without a view, it has the totals of the traffic.
-    pub fn side(&self) -> Html {
+    pub(crate) fn side(&self) -> Html {
         let Layout { wanted, has_views_in_desk, .. } = self.layout;
         let side = match wanted.view {
             Some(_) if !has_views_in_desk => self.views(),

@@ -22,14 +22,14 @@ const PAPER: &str = "https://www.allthingsdistributed.com/files/amazon-dynamo-so
 
 /// The props of [`Lessons`].
 #[derive(PartialEq, Properties)]
-pub struct LessonsProps {
+pub(crate) struct LessonsProps {
     /// Opens the lesson editor.
     pub on_edit: Callback<MouseEvent>,
 }
 
 /// The course, by topic.
 #[component]
-pub fn Lessons(props: &LessonsProps) -> Html {
+pub(crate) fn Lessons(props: &LessonsProps) -> Html {
     let dispatch = &use_dispatch();
     let search = use_search();
     let are_examples_unfolded = use_were_examples_requested();

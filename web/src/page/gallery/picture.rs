@@ -8,14 +8,14 @@ use crate::kit::prelude::*;
 use crate::stage::still::Still;
 
 #[derive(PartialEq, Properties)]
-pub struct PictureProps {
+pub(crate) struct PictureProps {
     /// The name of the lesson that it is taken from.
     pub lesson: &'static str,
 }
 
 /// The run is simulated once its card is in view, in a task of its own, so Lessons opens at once.
 #[component]
-pub fn Picture(PictureProps { lesson }: &PictureProps) -> Html {
+pub(crate) fn Picture(PictureProps { lesson }: &PictureProps) -> Html {
     let (node, still) = (use_node_ref(), use_state(|| None));
     let is_seen = use_intersection(Some(node.clone()));
     use_effect_with(is_seen && still.is_none(), {

@@ -18,7 +18,7 @@ const ERASURE: &str = "dynamo:progress-erased";
 
 /// The button that opens the dialog. Its component is rendered again when the progress is erased.
 #[hook]
-pub fn use_reset_button(dispatch: &Dispatch) -> Html {
+pub(crate) fn use_reset_button(dispatch: &Dispatch) -> Html {
     let render = use_force_update();
     use_window_event(ERASURE, move |_| render.force_update());
     let dispatch = dispatch.clone();
@@ -27,7 +27,7 @@ pub fn use_reset_button(dispatch: &Dispatch) -> Html {
 }
 
 /// The dialog that asks it.
-pub fn reset_progress_dialog(dispatch: &Dispatch, on_close: Callback<()>) -> Html {
+pub(crate) fn reset_progress_dialog(dispatch: &Dispatch, on_close: Callback<()>) -> Html {
     let dispatch = dispatch.clone();
     let erase = Callback::from(move |_: MouseEvent| {
         progress::forget();

@@ -21,14 +21,14 @@ use crate::state::store::use_dispatch;
 const MOST_CHARACTERS: usize = 100;
 
 /// The parts of the search.
-pub struct Search {
+pub(crate) struct Search {
     pub field: Html,
     /// What takes the place of the topics while something is typed.
     pub results: Option<Html>,
 }
 
 #[hook]
-pub fn use_search() -> Search {
+pub(crate) fn use_search() -> Search {
     let dispatch = use_dispatch();
     let typed = use_state_eq(String::new);
     let query: String = typed.chars().take(MOST_CHARACTERS).collect();

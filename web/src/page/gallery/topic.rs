@@ -25,14 +25,14 @@ use crate::state::store::Dispatch;
 const ROW: &str = "topic-link";
 
 /// What the cards are drawn from.
-pub struct Cards<'a> {
+pub(crate) struct Cards<'a> {
     pub dispatch: &'a Dispatch,
     pub progress: &'a Progress,
     pub are_examples_unfolded: bool,
 }
 
 impl Cards<'_> {
-    pub fn card(&self, topic: &Topic) -> Html {
+    pub(crate) fn card(&self, topic: &Topic) -> Html {
         let mut rows = Vec::new();
         if manual::has_article() {
             rows.extend(topic.sections.iter().map(|(id, title)| section(id, title)));

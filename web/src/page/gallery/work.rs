@@ -27,7 +27,7 @@ pub(super) fn create_lesson(dispatch: &Dispatch) {
 
 /// The documents with a text of the user's, and then the untitled runs.
 #[component]
-pub fn YourWork() -> Html {
+pub(crate) fn YourWork() -> Html {
     let (dispatch, update) = (use_dispatch(), use_force_update());
     let update = move |_: &Event| update.force_update();
     use_window_event(library::CHANGED, update.clone());

@@ -1,6 +1,6 @@
 //! Decides what the ring shows of a session on a surface. It needs no browser.
 
-use dynamo_scene::Pick;
+use dynamo_scene::pick::Pick;
 use dynamo_session::selection::Mode;
 use dynamo_session::selection::topic::Topic;
 use dynamo_session::session::Session;
@@ -11,7 +11,12 @@ use dynamo_session::trace::cluster::is_changing;
 use crate::state::surface::Surface;
 
 /// The ring with its marks, and with the offers that both the activity and the surface allow.
-pub fn sight(session: &Session, shown: &Shown, surface: Surface, is_animated: bool) -> Sight {
+pub(crate) fn sight(
+    session: &Session,
+    shown: &Shown,
+    surface: Surface,
+    is_animated: bool,
+) -> Sight {
     let offers = session.offers();
     let has_remedies = surface.tools && offers.remedies;
     // Merkle has this offer as its first step.

@@ -27,7 +27,7 @@ use crate::state::store::Dispatch;
 use crate::words::CREATE_A_CONFLICT;
 
 #[derive(PartialEq)]
-pub struct Breaking {
+pub(crate) struct Breaking {
     offers: Vec<Offer>,
     status: Option<Rc<Status>>,
     traffic: Traffic,
@@ -35,7 +35,7 @@ pub struct Breaking {
 }
 
 impl Breaking {
-    pub fn of(props: &ClusterProps, key: &Key) -> Breaking {
+    pub(crate) fn of(props: &ClusterProps, key: &Key) -> Breaking {
         let ClusterProps { shown, can_reset, part, topic, bar } = props;
         let view = &shown.view;
         let preset = |name: &str, preset| Offer::preset(name, shown, key, preset);
@@ -75,11 +75,11 @@ impl Breaking {
         }
     }
 
-    pub fn buttons(&self, dispatch: &Dispatch) -> Html {
+    pub(crate) fn buttons(&self, dispatch: &Dispatch) -> Html {
         self.offers.iter().map(|it| it.html(dispatch)).collect()
     }
 
-    pub fn html(&self, dispatch: &Dispatch) -> Html {
+    pub(crate) fn html(&self, dispatch: &Dispatch) -> Html {
         let reset = html! { if self.can_reset { <NewCluster /> } };
         // Beside the heading it takes no room from the buttons.
         let rate = self.traffic.running.map(|traffic| self.rate(traffic, dispatch));
@@ -114,11 +114,11 @@ impl Breaking {
     }
 }
 
-pub fn crash(shown: &Shown, key: &Key) -> Offer {
+pub(crate) fn crash(shown: &Shown, key: &Key) -> Offer {
     Offer::preset("Crash a replica", shown, key, Preset::CrashReplica).shortened("Crash")
 }
 
-pub fn restart(shown: &Shown) -> Offer {
+pub(crate) fn restart(shown: &Shown) -> Offer {
     let view = &shown.view;
     let down = view.nodes.iter().find(|(id, node)| !node.is_up() && !has_departed(view, **id));
     let press = match down {
@@ -129,7 +129,7 @@ pub fn restart(shown: &Shown) -> Offer {
 }
 
 /// Partition, or Heal while there is one.
-pub fn partition(shown: &Shown, key: &Key) -> Offer {
+pub(crate) fn partition(shown: &Shown, key: &Key) -> Offer {
     if shown.view.links.cuts.is_empty() {
         Offer::preset("Partition", shown, key, Preset::Partition)
     } else {
@@ -139,20 +139,20 @@ pub fn partition(shown: &Shown, key: &Key) -> Offer {
 
 /// The switch for traffic.
 #[derive(PartialEq)]
-pub struct Traffic {
+pub(crate) struct Traffic {
     running: Option<Workload>,
     /// The workload that it would start.
     next: Workload,
 }
 
 impl Traffic {
-    pub fn of(shown: &Shown) -> Traffic {
+    pub(crate) fn of(shown: &Shown) -> Traffic {
         let loads = &shown.run.index().loads;
         let now = shown.view.moment;
         Traffic { running: loads.at(now), next: loads.next_traffic(now) }
     }
 
-    pub fn switch(&self, dispatch: &Dispatch) -> Html {
+    pub(crate) fn switch(&self, dispatch: &Dispatch) -> Html {
         let is_on = self.running.is_some();
         let other = if is_on { Workload::off() } else { self.next };
         let onclick = dispatch.callback::<MouseEvent>(Action::in_turn(Command::Workload(other)));

@@ -15,7 +15,7 @@ const OTHERS: [u16; 10] = [3, 4, 6, 7, 8, 9, 10, 12, 20, 30];
 
 /// The link that opens the dialog.
 #[component]
-pub fn NewCluster() -> Html {
+pub(crate) fn NewCluster() -> Html {
     let dispatch = use_dispatch();
     let onclick = move |_: MouseEvent| dispatch.open_dialog(Open::NewCluster);
     html! {
@@ -24,7 +24,7 @@ pub fn NewCluster() -> Html {
 }
 
 /// The dialog with the sizes.
-pub fn size_dialog(dispatch: &Dispatch, on_close: Callback<()>) -> Html {
+pub(crate) fn size_dialog(dispatch: &Dispatch, on_close: Callback<()>) -> Html {
     let choice = |nodes: u16| {
         let dispatch = dispatch.clone();
         let onclick = move |_: MouseEvent| {

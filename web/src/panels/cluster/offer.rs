@@ -17,7 +17,7 @@ const BATCH: u16 = 48;
 
 /// What a button does.
 #[derive(Clone, PartialEq)]
-pub enum Press {
+pub(crate) enum Press {
     Do(Command),
     Preset(Preset),
     AddKeys,
@@ -28,7 +28,7 @@ pub enum Press {
 
 /// A button. One that cannot work keeps its place, and says why.
 #[derive(PartialEq)]
-pub struct Offer {
+pub(crate) struct Offer {
     text: String,
     /// Its accessible name, which contains the text.
     pub name: String,
@@ -37,25 +37,25 @@ pub struct Offer {
 }
 
 impl Offer {
-    pub fn new(name: &str, press: Press) -> Offer {
+    pub(crate) fn new(name: &str, press: Press) -> Offer {
         Offer { text: name.into(), name: name.into(), press, is_main: false }
     }
 
-    pub fn preset(name: &str, shown: &Shown, key: &Key, preset: Preset) -> Offer {
+    pub(crate) fn preset(name: &str, shown: &Shown, key: &Key, preset: Preset) -> Offer {
         let obstacle = obstacle(&shown.run, &shown.view, key, preset);
         Offer::new(name, obstacle.map_or(Press::Preset(preset), Press::Blocked))
     }
 
     /// Marks it as the suggested next click.
-    pub fn main_if(self, is_main: bool) -> Offer {
+    pub(crate) fn main_if(self, is_main: bool) -> Offer {
         Offer { is_main, ..self }
     }
 
-    pub fn shortened(self, text: &str) -> Offer {
+    pub(crate) fn shortened(self, text: &str) -> Offer {
         Offer { text: text.into(), ..self }
     }
 
-    pub fn html(&self, dispatch: &Dispatch) -> Html {
+    pub(crate) fn html(&self, dispatch: &Dispatch) -> Html {
         let (action, obstacle) = match self.press.clone() {
             Press::Preset(Preset::Conflict) => {
                 return html! { <CreateConflict is_main={self.is_main} /> };

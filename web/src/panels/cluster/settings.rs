@@ -1,6 +1,7 @@
 //! The group with N, R and W.
 
-use dynamo_core::{Key, Quorum, Strictness, Versioning};
+use dynamo_core::quorum::Quorum;
+use dynamo_core::{Key, Strictness, Versioning};
 use dynamo_lab::risks::Answers;
 use dynamo_session::commands::offers::{self, obstacle};
 use dynamo_session::commands::presets::Preset;
@@ -18,7 +19,7 @@ use crate::state::store::Dispatch;
 use crate::words::{N_LABEL, R_LABEL, W_LABEL};
 
 #[derive(PartialEq)]
-pub struct Settings {
+pub(crate) struct Settings {
     quorum: Quorum,
     replicas: Replicas,
     /// The highest R or W.
@@ -33,7 +34,7 @@ pub struct Settings {
 }
 
 impl Settings {
-    pub fn of(shown: &Shown, key: &Key, can_reset: bool) -> Settings {
+    pub(crate) fn of(shown: &Shown, key: &Key, can_reset: bool) -> Settings {
         let view = &shown.view;
         let (settings, quorum) = (&view.settings, view.quorum());
         let [_, most] = offers::quorum_limits(view);
@@ -52,7 +53,7 @@ impl Settings {
     }
 
     /// `offer` follows the switches.
-    pub fn html(&self, dispatch: &Dispatch, offer: Html) -> Html {
+    pub(crate) fn html(&self, dispatch: &Dispatch, offer: Html) -> Html {
         let send = {
             let dispatch = dispatch.clone();
             Callback::from(move |action: Action| dispatch.dispatch(action))
@@ -79,7 +80,7 @@ impl Settings {
     }
 
     /// The lists for N, R and W.
-    pub fn numbers(&self, dispatch: &Dispatch) -> Html {
+    pub(crate) fn numbers(&self, dispatch: &Dispatch) -> Html {
         html! {
             <div class="quorum-numbers">
                 { self.replicas.html(dispatch) }
@@ -89,15 +90,15 @@ impl Settings {
         }
     }
 
-    pub fn r(&self, dispatch: &Dispatch) -> Html {
+    pub(crate) fn r(&self, dispatch: &Dispatch) -> Html {
         html! { <NumberChoice label="R" about={R_LABEL} now={self.quorum.r()} most={self.most} on_choose={setter(dispatch, Setting::R)} /> }
     }
 
-    pub fn w(&self, dispatch: &Dispatch) -> Html {
+    pub(crate) fn w(&self, dispatch: &Dispatch) -> Html {
         html! { <NumberChoice label="W" about={W_LABEL} now={self.quorum.w()} most={self.most} on_choose={setter(dispatch, Setting::W)} /> }
     }
 
-    pub fn sloppy(&self, dispatch: &Dispatch) -> Html {
+    pub(crate) fn sloppy(&self, dispatch: &Dispatch) -> Html {
         let mode =
             |is_on| Setting::Mode(if is_on { Strictness::Sloppy } else { Strictness::Strict });
         switch("Sloppy quorum", self.is_sloppy, setter(dispatch, mode))
@@ -112,14 +113,14 @@ fn setter<T: 'static>(dispatch: &Dispatch, setting: fn(T) -> Setting) -> Callbac
 
 /// The list for N.
 #[derive(PartialEq)]
-pub struct Replicas {
+pub(crate) struct Replicas {
     n: u8,
     most: u8,
     obstacle: Option<String>,
 }
 
 impl Replicas {
-    pub fn of(shown: &Shown, key: &Key) -> Replicas {
+    pub(crate) fn of(shown: &Shown, key: &Key) -> Replicas {
         let (view, n) = (&shown.view, shown.view.quorum().n());
         let [most, _] = offers::quorum_limits(view);
         // A change back to the N in effect is the one most likely to be refused.
@@ -132,7 +133,7 @@ impl Replicas {
         }
     }
 
-    pub fn html(&self, dispatch: &Dispatch) -> Html {
+    pub(crate) fn html(&self, dispatch: &Dispatch) -> Html {
         let dispatch = dispatch.clone();
         html! {
             <NumberChoice label="N" about={N_LABEL} now={self.n} most={self.most} is_costly=true

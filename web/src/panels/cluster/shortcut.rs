@@ -1,6 +1,6 @@
 //! N, R and W on a phone, whose first screen has room for either them or the request's fields.
 
-use dynamo_core::Quorum;
+use dynamo_core::quorum::Quorum;
 use dynamo_session::shown::Shown;
 
 use super::settings::Settings;
@@ -9,7 +9,7 @@ use crate::kit::prelude::*;
 use crate::state::store::Dispatch;
 
 /// A button that shows the three numbers, and exchanges the fields for the [`quorum_row`].
-pub fn quorum_button(quorum: Quorum, shows_fields: &UseStateHandle<bool>) -> Html {
+pub(crate) fn quorum_button(quorum: Quorum, shows_fields: &UseStateHandle<bool>) -> Html {
     let (n, r, w) = quorum.into();
     let is_open = !**shows_fields;
     let shows_fields = shows_fields.setter();
@@ -21,7 +21,7 @@ pub fn quorum_button(quorum: Quorum, shows_fields: &UseStateHandle<bool>) -> Htm
 }
 
 /// N, R, W and the switch for a sloppy quorum. `turn` is the run where a change applies.
-pub fn quorum_row(turn: &Shown, dispatch: &Dispatch) -> Html {
+pub(crate) fn quorum_row(turn: &Shown, dispatch: &Dispatch) -> Html {
     let Some(key) = turn.form_key() else { return Html::default() };
     let settings = Settings::of(turn, &key, false);
     html! {

@@ -3,8 +3,8 @@
 use std::rc::Rc;
 
 use dynamo_core::RequestId;
-use dynamo_scene::Pick;
-use dynamo_scene::why::Told;
+use dynamo_scene::pick::Pick;
+use dynamo_scene::words::causes::Told;
 use dynamo_scene::words::instant;
 use dynamo_session::selection::why::Story;
 use dynamo_session::session::Explain;
@@ -25,7 +25,7 @@ use crate::state::store::{Dispatch, use_dispatch};
 use crate::words;
 
 #[derive(PartialEq, Properties)]
-pub struct DetailsProps {
+pub(crate) struct DetailsProps {
     pub shown: Shown,
     pub id: RequestId,
     /// The moment that the steps describe, unless they follow the playhead.
@@ -34,7 +34,7 @@ pub struct DetailsProps {
 
 /// The events need replays, so nothing is computed until the fold is opened.
 #[component]
-pub fn Details(DetailsProps { shown, id, until }: &DetailsProps) -> Html {
+pub(crate) fn Details(DetailsProps { shown, id, until }: &DetailsProps) -> Html {
     let (dispatch, is_open) = (&use_dispatch(), use_state_eq(|| false));
     let run = &shown.run;
     let fixed = use_memo(until.filter(|_| *is_open), |until| {
@@ -85,7 +85,7 @@ fn facts(shown: &Shown, dispatch: &Dispatch, request: &RequestView) -> Html {
 
 /// Every event that led to the result. Each links to its time. The diagram and the log have the
 /// numbers of a story's events, and otherwise those of the steps.
-pub fn events(shown: &Shown, dispatch: &Dispatch, told: &[Told], has_numbers: bool) -> Html {
+pub(crate) fn events(shown: &Shown, dispatch: &Dispatch, told: &[Told], has_numbers: bool) -> Html {
     if told.is_empty() {
         return tag::hint("The trace records no causes for this.");
     }

@@ -7,7 +7,7 @@ use yew::prelude::*;
 use crate::parts::Chip;
 use crate::state::store::Dispatch;
 
-pub fn list(dispatch: &Dispatch, steps: &[Step], current: Option<usize>) -> Html {
+pub(crate) fn list(dispatch: &Dispatch, steps: &[Step], current: Option<usize>) -> Html {
     let item = |(index, step)| item(dispatch, index, step, current == Some(index));
     html! { <ol class="plain reasons">{ for steps.iter().enumerate().map(item) }</ol> }
 }

@@ -16,10 +16,10 @@ use crate::state::store::use_dispatch;
 use crate::state::surface::Surface;
 
 /// Replays wait for so many milliseconds, so that the answer is painted first.
-pub const REPLAY_DELAY: u32 = 100;
+pub(crate) const REPLAY_DELAY: u32 = 100;
 
 #[derive(PartialEq, Properties)]
-pub struct WhatIfProps {
+pub(crate) struct WhatIfProps {
     pub shown: Shown,
     /// The result of a finished request, or else nothing is offered.
     pub question: Question,
@@ -30,7 +30,7 @@ pub struct WhatIfProps {
 }
 
 #[component]
-pub fn WhatIf(WhatIfProps { shown, question, faults, is_draft }: &WhatIfProps) -> Html {
+pub(crate) fn WhatIf(WhatIfProps { shown, question, faults, is_draft }: &WhatIfProps) -> Html {
     let dispatch = use_dispatch();
     let session = dispatch.session();
     // A comparison would be replaced, and a lesson has its own course.

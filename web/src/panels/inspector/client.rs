@@ -16,7 +16,7 @@ use crate::state::store::Dispatch;
 /// How many requests are listed.
 const MOST: usize = 6;
 
-pub fn inspect(shown: &Shown, dispatch: &Dispatch, id: ClientId) -> Html {
+pub(crate) fn inspect(shown: &Shown, dispatch: &Dispatch, id: ClientId) -> Html {
     let client = shown.view.clients.get(&id);
     let own = shown.view.requests.values().map(|view| &**view);
     let own = own.filter(|view| view.started.request.client == id);

@@ -1,7 +1,7 @@
 //! Details of a key: its position, its preference list, and its puts.
 
 use dynamo_core::Key;
-use dynamo_scene::Letters;
+use dynamo_scene::letters::Letters;
 use dynamo_scene::words::Tone;
 use dynamo_session::session::Select;
 use dynamo_session::shown::Shown;
@@ -17,7 +17,7 @@ use crate::state::store::Dispatch;
 /// How many puts are listed.
 const MOST: usize = 20;
 
-pub fn inspect(shown: &Shown, dispatch: &Dispatch, key: &Key) -> Html {
+pub(crate) fn inspect(shown: &Shown, dispatch: &Dispatch, key: &Key) -> Html {
     let position = shown.view.ring.position(key);
     let on_ring = match shown.view.ring.number(position) {
         Some(number) => number.to_string(),

@@ -1,7 +1,7 @@
 //! The parts that all inspectors are made of.
 
 use dynamo_core::NodeId;
-use dynamo_scene::Pick;
+use dynamo_scene::pick::Pick;
 use dynamo_scene::words::Tone;
 use dynamo_session::session::Select;
 use yew::prelude::*;
@@ -11,7 +11,7 @@ use crate::parts::node_name;
 use crate::state::store::Dispatch;
 
 /// The title line: a name, and a remark that continues it. Screen readers hear `label` as the name.
-pub fn title(label: String, name: &str, remark: Html) -> Html {
+pub(crate) fn title(label: String, name: &str, remark: Html) -> Html {
     html! {
         <div class="inspector-head">
             <h2 tabindex="-1" aria-label={label}>{ name }</h2>{ " " }<span>{ remark }</span>
@@ -20,32 +20,32 @@ pub fn title(label: String, name: &str, remark: Html) -> Html {
 }
 
 /// Rows below a heading. Without rows, it takes no room.
-pub fn section(heading: &str, rows: Vec<Html>) -> Html {
+pub(crate) fn section(heading: &str, rows: Vec<Html>) -> Html {
     html! { if !rows.is_empty() { <section>{ tag::heading(heading) }{ list(rows) }</section> } }
 }
 
 /// Rows, one below the other.
-pub fn list(rows: Vec<Html>) -> Html {
+pub(crate) fn list(rows: Vec<Html>) -> Html {
     html! { <ul class="plain">{ for rows.into_iter().map(|row| html! { <li>{ row }</li> }) }</ul> }
 }
 
 /// Terms with their descriptions.
-pub fn facts(all: Vec<Html>) -> Html {
+pub(crate) fn facts(all: Vec<Html>) -> Html {
     html! { <dl class="facts">{ all }</dl> }
 }
 
 /// A key, and beside it what there is of that key.
-pub fn slot(key: Html, content: Html) -> Html {
+pub(crate) fn slot(key: Html, content: Html) -> Html {
     html! { <div class="slot">{ key }{ content }</div> }
 }
 
 /// What the simulator knows and the node does not.
-pub fn discrepancy(text: Html) -> Html {
+pub(crate) fn discrepancy(text: Html) -> Html {
     html! { <p class="differs">{ text }</p> }
 }
 
 /// A small tile that selects a node, with a word about it. Only trouble has a colour.
-pub fn tile(dispatch: &Dispatch, node: NodeId, word: &str, tone: Tone) -> Html {
+pub(crate) fn tile(dispatch: &Dispatch, node: NodeId, word: &str, tone: Tone) -> Html {
     let class = match tone {
         Tone::Good => "peer",
         Tone::Unknown => "peer is-warn",
@@ -60,6 +60,6 @@ pub fn tile(dispatch: &Dispatch, node: NodeId, word: &str, tone: Tone) -> Html {
 }
 
 /// Tiles, side by side.
-pub fn tiles(all: Vec<Html>) -> Html {
+pub(crate) fn tiles(all: Vec<Html>) -> Html {
     html! { <div class="peers">{ all }</div> }
 }

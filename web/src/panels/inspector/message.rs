@@ -4,8 +4,10 @@ use crate::kit::tag;
 use crate::kit::text::{fact, woven};
 use crate::parts::{key, link, node, time};
 use crate::state::store::Dispatch;
-use dynamo_core::{Duration, Endpoint, Message, MessageName, Shared, Store, Subject};
-use dynamo_scene::Pick;
+use dynamo_core::id::Subject;
+use dynamo_core::message::MessageName;
+use dynamo_core::{Duration, Endpoint, Message, Shared, Store};
+use dynamo_scene::pick::Pick;
 use dynamo_scene::steps::purpose;
 use dynamo_scene::words::label::record_label;
 use dynamo_session::commands::message_faults::is_changeable;
@@ -15,8 +17,8 @@ use dynamo_session::shown::{Shown, log};
 use dynamo_session::trace::hold::{overtaking_get, release};
 use dynamo_session::trace::index::endpoint_pick;
 use dynamo_sim::script::MessageFault;
-use dynamo_sim::trace::TraceEvent;
-use dynamo_sim::{Command, EventId, Time, english, hold};
+use dynamo_sim::trace::EventId;
+use dynamo_sim::{Command, Time, TraceEvent, english, hold};
 use yew::prelude::*;
 
 use super::layout::{facts, title};
@@ -53,7 +55,7 @@ fn sent(shown: &Shown, id: EventId) -> Option<Sent> {
     }
 }
 
-pub fn inspect(shown: &Shown, dispatch: &Dispatch, id: EventId) -> Html {
+pub(crate) fn inspect(shown: &Shown, dispatch: &Dispatch, id: EventId) -> Html {
     let Some(sent) = sent(shown, id) else {
         return html! { <p class="nothing">{ "This run has no such message." }</p> };
     };
@@ -178,7 +180,7 @@ fn cause(shown: &Shown, dispatch: &Dispatch, cause: Option<EventId>) -> Html {
 }
 
 /// What can be done to the message. Only those of a request can be held.
-pub fn faults(shown: &Shown, dispatch: &Dispatch, id: EventId, name: &MessageName) -> Html {
+pub(crate) fn faults(shown: &Shown, dispatch: &Dispatch, id: EventId, name: &MessageName) -> Html {
     let is_possible = |is_dropped| is_changeable(&shown.run.get(), id, is_dropped);
     let mut actions = Vec::new();
     if let Some(release) = release(&shown.view, id) {

@@ -4,10 +4,11 @@ mod actions;
 mod beliefs;
 mod disk;
 
-use dynamo_core::{EngineKind, NodeId, Strategy};
-use dynamo_scene::machines::signs;
-use dynamo_scene::members::standing;
+use dynamo_core::storage::EngineKind;
+use dynamo_core::{NodeId, Strategy};
 use dynamo_scene::overview::share;
+use dynamo_scene::words::machines::signs;
+use dynamo_scene::words::members::standing;
 use dynamo_session::shown::Shown;
 use dynamo_session::shown::node::{timers, waits};
 use dynamo_sim::english;
@@ -21,19 +22,19 @@ use crate::parts::phrase;
 use crate::state::store::Dispatch;
 
 /// What the user has opened in a node's inspector.
-pub struct Opened {
+pub(crate) struct Opened {
     menu: UseStateHandle<bool>,
     all_keys: UseStateHandle<bool>,
 }
 
 #[hook]
-pub fn use_opened() -> Opened {
+pub(crate) fn use_opened() -> Opened {
     let menu = use_state_eq(|| false);
     let all_keys = use_state_eq(|| false);
     Opened { menu, all_keys }
 }
 
-pub fn inspect(shown: &Shown, dispatch: &Dispatch, id: NodeId, open: &Opened) -> Html {
+pub(crate) fn inspect(shown: &Shown, dispatch: &Dispatch, id: NodeId, open: &Opened) -> Html {
     let mut name = shown.view.name(id);
     // Scripts and transcripts also know a named node by its number.
     if name != id.to_string() {

@@ -1,7 +1,7 @@
 //! Requests and how they ended: succeeded, failed or unknown. Word and colour tell these apart.
 
 use dynamo_core::{Key, RequestId};
-use dynamo_scene::Pick;
+use dynamo_scene::pick::Pick;
 use dynamo_scene::words::{Tone, WAITING, ended_after, tone};
 use dynamo_session::shown::log::writers;
 use dynamo_session::shown::phrase::{Phrase, verb};
@@ -24,7 +24,7 @@ use crate::state::store::Dispatch;
 const MOST_VERSIONS: usize = 8;
 
 /// The last `most` of these requests, the newest first. Each is named by its verb and `about`.
-pub fn history(
+pub(crate) fn history(
     shown: &Shown,
     dispatch: &Dispatch,
     all: &[&RequestView],
@@ -48,7 +48,7 @@ pub fn history(
 }
 
 /// What a request has written or returned.
-pub fn values(shown: &Shown, view: &RequestView, most: usize) -> Option<Html> {
+pub(crate) fn values(shown: &Shown, view: &RequestView, most: usize) -> Option<Html> {
     let puts = match &view.ended {
         _ if is_put(view) => vec![view.started.request],
         Some((_, Ended::Found { siblings }, _)) => writers(siblings),
@@ -58,7 +58,7 @@ pub fn values(shown: &Shown, view: &RequestView, most: usize) -> Option<Html> {
 }
 
 /// At most `most` versions with their values, oldest first.
-pub fn chips(shown: &Shown, key: &Key, puts: &[RequestId], most: usize) -> Html {
+pub(crate) fn chips(shown: &Shown, key: &Key, puts: &[RequestId], most: usize) -> Html {
     let in_order = puts.iter().sorted_by_cached_key(|put| shown.version(key, **put));
     let mut all: Vec<Html> = in_order.take(most).map(|put| chip(shown, key, *put)).collect();
     if puts.is_empty() {
@@ -70,7 +70,7 @@ pub fn chips(shown: &Shown, key: &Key, puts: &[RequestId], most: usize) -> Html 
 }
 
 /// How a request ended, and how long it took.
-pub fn outcome(shown: &Shown, dispatch: &Dispatch, view: &RequestView) -> Html {
+fn outcome(shown: &Shown, dispatch: &Dispatch, view: &RequestView) -> Html {
     let Some((at, ended, event)) = &view.ended else { return tag::hint(WAITING) };
     // The client sees a success even if its result is wrong.
     let flag = shown.run.audit().flag(view.started.request, shown.events).map(|flag| flag.anomaly);

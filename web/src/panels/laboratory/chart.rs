@@ -15,7 +15,7 @@ use crate::state::store::Dispatch;
 
 /// Where a chart stands, and where the keyboard is in it.
 #[derive(Clone)]
-pub struct Frame {
+pub(crate) struct Frame {
     pub room: NodeRef,
     pub width: f64,
     /// The point that the keyboard is at, in the order of lines and points.
@@ -24,7 +24,7 @@ pub struct Frame {
 }
 
 /// The chart; `runs` are the texts of the runs behind it.
-pub fn chart(frame: &Frame, picture: &Picture, runs: &Rc<Vec<String>>, title: &str) -> Html {
+pub(crate) fn chart(frame: &Frame, picture: &Picture, runs: &Rc<Vec<String>>, title: &str) -> Html {
     let places: Vec<_> = picture.places.iter().flatten().copied().collect();
     let (runs, title, dispatch) = (runs.clone(), title.to_string(), frame.dispatch.clone());
     let go = move |point: usize| {
@@ -50,7 +50,7 @@ pub fn chart(frame: &Frame, picture: &Picture, runs: &Rc<Vec<String>>, title: &s
 }
 
 /// The shapes of a chart. `go` is called with the number of the point that was selected.
-pub fn points(frame: &Frame, items: &[Item], height: f64, go: Rc<dyn Fn(usize)>) -> Html {
+pub(crate) fn points(frame: &Frame, items: &[Item], height: f64, go: Rc<dyn Fn(usize)>) -> Html {
     let Frame { room, at, .. } = frame;
     let is_point = |item: &&Item| item.id.starts_with("point.");
     let last = items.iter().filter(is_point).count().saturating_sub(1);

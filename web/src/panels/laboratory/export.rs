@@ -8,7 +8,7 @@ pub(crate) const ABOUT_THE_BAND: &str = "The band is the 95% confidence interval
     stale reads, the row “none” is not a rate: no stale read was observed there.";
 
 /// The chart in the colours of the current theme. `cluster` describes what was simulated.
-pub fn svg(picture: &Picture, title: &str, cluster: &str) -> String {
+pub(crate) fn svg(picture: &Picture, title: &str, cluster: &str) -> String {
     let failed = picture.failed.as_deref().unwrap_or_default();
     let published =
         if picture.chart.published.is_empty() { "" } else { "Crosses mark published values." };

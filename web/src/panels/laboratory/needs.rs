@@ -1,11 +1,12 @@
 //! The requests that a run needs for a metric.
 
-use dynamo_lab::{Measure, Shows};
+use dynamo_lab::measure::Measure;
+use dynamo_lab::questions::Shows;
 use dynamo_sim::script::{OperationKind, Rate};
 use dynamo_sim::{Command, Script};
 
 /// Why no seed of this script can have data for a metric, if its commands already show that.
-pub fn missing_request(shows: Shows, script: &Script) -> Option<&'static str> {
+pub(crate) fn missing_request(shows: Shows, script: &Script) -> Option<&'static str> {
     let (mut has_get, mut has_put) = (false, false);
     for line in &script.lines {
         match &line.command {

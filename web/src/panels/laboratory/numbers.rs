@@ -1,9 +1,10 @@
 //! The numbers of a chart as a table, and published ones beside ours.
 
 use dynamo_lab::experiment::name;
+use dynamo_lab::measure::Measure;
 use dynamo_lab::picture::{Picture, combination, percent, time};
 use dynamo_lab::questions::Published;
-use dynamo_lab::{CellResult, Measure};
+use dynamo_lab::result::CellResult;
 use yew::prelude::*;
 
 use crate::kit::tag;
@@ -11,7 +12,7 @@ use crate::kit::tag;
 const COMPARISON_TITLE: &str = "Comparison with published results";
 
 /// Every point with what stands there.
-pub fn numbers(picture: &Picture) -> Html {
+pub(crate) fn numbers(picture: &Picture) -> Html {
     html! {
         <table class="table">
             <caption class="hidden">{ "Data table" }</caption>
@@ -29,7 +30,7 @@ pub fn numbers(picture: &Picture) -> Html {
 }
 
 /// A row for each combination that was published, too.
-pub fn published(results: &[CellResult], theirs: &[Published]) -> Html {
+pub(crate) fn published(results: &[CellResult], theirs: &[Published]) -> Html {
     let rows = theirs.iter().filter_map(|it| {
         let ours = results.iter().find(|result| name(&result.cell) == it.cell)?;
         let took = |measure, theirs: u64| {

@@ -13,7 +13,7 @@ pub(crate) const STOPPED: &str = "Stopped. These are the results so far.";
 
 /// How far a study is, with the number of seeds that it should reach.
 #[derive(Clone, Copy)]
-pub enum Phase<'a> {
+pub(crate) enum Phase<'a> {
     Ready,
     Going(&'a RefCell<Study>, u64),
     Stopped(&'a RefCell<Study>, u64),
@@ -21,7 +21,7 @@ pub enum Phase<'a> {
 
 impl Phase<'_> {
     /// The submit button; `start` is its label before any run.
-    pub fn button(self, start: &'static str) -> Html {
+    pub(crate) fn button(self, start: &'static str) -> Html {
         let label = match self {
             Phase::Ready => start,
             Phase::Going(..) => "Stop",
@@ -33,7 +33,7 @@ impl Phase<'_> {
     }
 
     /// A screen reader is told when it stops, not at every update. `ready` is the status before.
-    pub fn progress(self, ready: &str) -> Html {
+    pub(crate) fn progress(self, ready: &str) -> Html {
         let (mut bar, mut status) = (html! {}, String::new());
         match self {
             Phase::Ready => status = ready.into(),

@@ -32,7 +32,7 @@ pub fn run_batch(batch: &[u8]) -> Option<Vec<u8>> {
 
 /// Runs a study up to a number of seeds while there is one, and renders the component as it goes.
 #[hook]
-pub fn use_runner(work: Option<(Rc<RefCell<Study>>, u64)>, on_finished: Callback<()>) {
+pub(crate) fn use_runner(work: Option<(Rc<RefCell<Study>>, u64)>, on_finished: Callback<()>) {
     let redraw = use_force_update();
     use_effect_with(work.as_ref().map(|(study, seeds)| (Rc::as_ptr(study), *seeds)), move |_| {
         let on_progress = Callback::from(move |is_finished| match is_finished {

@@ -31,7 +31,7 @@ const WIDE: i32 = 896;
 
 /// The props of [`Tune`].
 #[derive(PartialEq, Properties)]
-pub struct TuneProps {
+pub(crate) struct TuneProps {
     /// The current run.
     pub shown: Shown,
     /// While another question is shown, it keeps its state and does not run.
@@ -191,7 +191,7 @@ impl Store {
 
 /// The form and the answer.
 #[component]
-pub fn Tune(props: &TuneProps) -> Html {
+pub(crate) fn Tune(props: &TuneProps) -> Html {
     let state = use_mut_ref(|| {
         let is_unfolded = gloo_utils::document_element().client_width() >= WIDE;
         let mut state = State { is_unfolded, ..State::default() };

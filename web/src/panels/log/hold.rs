@@ -7,7 +7,7 @@ use dynamo_sim::Moment;
 
 /// The last moment that the log lists, and what keeps it from following playback.
 #[derive(Default)]
-pub struct Hold {
+pub(crate) struct Hold {
     /// Whether a pointer has moved or gone down on the rows, and has not left them.
     pub is_pointed_at: bool,
     /// Whether a row has the focus.
@@ -22,7 +22,12 @@ pub struct Hold {
 impl Hold {
     /// Moves on with the playhead unless the rows are held, and returns the last moment to list.
     /// `is_paged_back` says that the user has pressed Earlier.
-    pub fn follow(&mut self, playhead: Moment, is_playing: bool, is_paged_back: bool) -> Moment {
+    pub(crate) fn follow(
+        &mut self,
+        playhead: Moment,
+        is_playing: bool,
+        is_paged_back: bool,
+    ) -> Moment {
         // Whoever moves the paused playhead, or starts playback, wants to see what happens there.
         let is_users_move = !self.was_playing && (is_playing || playhead != self.previous_playhead);
         if is_users_move {
@@ -39,7 +44,7 @@ impl Hold {
     }
 
     /// Lists everything up to the playhead again.
-    pub fn release(&mut self) {
+    pub(crate) fn release(&mut self) {
         self.is_scrolled = false;
         self.has_focus = false;
         self.is_pointed_at = false;
@@ -47,7 +52,7 @@ impl Hold {
 }
 
 /// A handler that records an event in the hold.
-pub fn on<E: 'static>(hold: &Rc<RefCell<Hold>>, note: fn(&mut Hold, E)) -> yew::Callback<E> {
+pub(crate) fn on<E: 'static>(hold: &Rc<RefCell<Hold>>, note: fn(&mut Hold, E)) -> yew::Callback<E> {
     let hold = hold.clone();
     yew::Callback::from(move |event| note(&mut hold.borrow_mut(), event))
 }

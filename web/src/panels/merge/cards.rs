@@ -18,7 +18,7 @@ use crate::parts::Chip;
 const EXCERPT: usize = 72;
 
 /// What the cards are drawn from.
-pub struct Cards<'a> {
+pub(crate) struct Cards<'a> {
     pub comparison: &'a Rc<Comparison>,
     pub draft: &'a Rc<Draft>,
     /// One for each sibling.
@@ -59,7 +59,7 @@ impl Strip {
 
 impl Cards<'_> {
     /// All cards. `cautions` are about the whole result.
-    pub fn html(&self, lines: &[Line], cautions: &[String]) -> Html {
+    pub(crate) fn html(&self, lines: &[Line], cautions: &[String]) -> Html {
         let mut strips = vec![self.heads()];
         if self.draft.is_text {
             strips.push(self.as_text(lines));

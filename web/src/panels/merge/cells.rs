@@ -23,7 +23,7 @@ fn phrase(phrase: &Phrase, field: Option<Html>) -> Html {
 }
 
 impl Cards<'_> {
-    pub fn side(&self, line: &Line, column: usize) -> Html {
+    pub(crate) fn side(&self, line: &Line, column: usize) -> Html {
         let Some(side) = &line.sides[column] else { return Html::default() };
         let Some(at) = line.row.filter(|_| line.is_choice) else { return phrase(side, None) };
         let row = &self.comparison.rows()[at];
@@ -53,7 +53,7 @@ impl Cards<'_> {
         self.choose.reform(move |()| comparison.choose(&draft, row, column))
     }
 
-    pub fn result(&self, line: &Line) -> Html {
+    pub(crate) fn result(&self, line: &Line) -> Html {
         let mut parts = vec![Html::default(), Html::default(), self.warnings(line)];
         if let Some(result) = &line.result {
             let row = line.row.map(|at| &self.comparison.rows()[at]);
@@ -85,7 +85,7 @@ impl Cards<'_> {
     }
 
     /// The choice of how the list with this index is compared.
-    pub fn matching(&self, list: Option<usize>) -> Html {
+    pub(crate) fn matching(&self, list: Option<usize>) -> Html {
         let Some(index) = list else { return Html::default() };
         let list = self.comparison.lists()[index].clone();
         let (draft, label) = (self.draft.clone(), list.label.clone());
@@ -93,7 +93,7 @@ impl Cards<'_> {
         html! { <MatchingField {list} {on_choose} /> }
     }
 
-    pub fn warnings(&self, line: &Line) -> Html {
+    pub(crate) fn warnings(&self, line: &Line) -> Html {
         let Some(at) = line.row else { return Html::default() };
         let warning = |Warning { sentence, label, remedy }: &Warning| {
             let onclick = match remedy {
@@ -105,7 +105,7 @@ impl Cards<'_> {
         line.warnings.iter().map(warning).collect()
     }
 
-    pub fn warning(&self, sentence: &str, remedy: Html) -> Html {
+    pub(crate) fn warning(&self, sentence: &str, remedy: Html) -> Html {
         let id = format!("warning-{}", self.warnings.replace(self.warnings.get() + 1));
         html! { <p {id} class="merge-warning" tabindex="-1" data-say="text">{ format!("{sentence} ") }{ remedy }</p> }
     }

@@ -15,14 +15,14 @@ use crate::words::CREATE_A_CONFLICT;
 
 /// The props of [`CreateConflict`].
 #[derive(PartialEq, Properties)]
-pub struct CreateConflictProps {
+pub(crate) struct CreateConflictProps {
     /// Whether it is the suggested next click.
     pub is_main: bool,
 }
 
 /// The button that opens the dialog.
 #[component]
-pub fn CreateConflict(props: &CreateConflictProps) -> Html {
+pub(crate) fn CreateConflict(props: &CreateConflictProps) -> Html {
     let dispatch = use_dispatch();
     let onclick = move |_: MouseEvent| propose(&dispatch);
     html! {
@@ -43,7 +43,7 @@ fn propose(dispatch: &Dispatch) {
 
 /// The props of [`ConflictDialog`].
 #[derive(PartialEq, Properties)]
-pub struct ConflictDialogProps {
+pub(crate) struct ConflictDialogProps {
     /// What it begins with, unless the user has edited that before.
     pub proposal: Proposal,
     /// Closes it.
@@ -52,7 +52,9 @@ pub struct ConflictDialogProps {
 
 /// The dialog with the two values.
 #[component]
-pub fn ConflictDialog(ConflictDialogProps { proposal, on_close }: &ConflictDialogProps) -> Html {
+pub(crate) fn ConflictDialog(
+    ConflictDialogProps { proposal, on_close }: &ConflictDialogProps,
+) -> Html {
     let dispatch = use_dispatch();
     let render = use_force_update();
     let texts = dispatch.dialogs().conflict_values(proposal);

@@ -35,7 +35,7 @@ const HEIGHT_FOR_BRIEF: f64 = 576.0;
 
 /// The task of an exercise, or the text of the tour.
 #[derive(PartialEq)]
-pub struct Brief {
+pub(crate) struct Brief {
     /// What stays visible when it is folded.
     pub heading: String,
     /// The rest.
@@ -44,7 +44,7 @@ pub struct Brief {
 
 /// The props of [`MergeTable`].
 #[derive(PartialEq, Properties)]
-pub struct MergeTableProps {
+pub(crate) struct MergeTableProps {
     /// The run at the current moment.
     pub shown: Shown,
     /// The open merge.
@@ -55,7 +55,7 @@ pub struct MergeTableProps {
 
 /// The siblings side by side, the result, and what it loses.
 #[component]
-pub fn MergeTable(MergeTableProps { shown, merging, brief }: &MergeTableProps) -> Html {
+pub(crate) fn MergeTable(MergeTableProps { shown, merging, brief }: &MergeTableProps) -> Html {
     let Merging { read, key, ancestry, draft, .. } = merging;
     let (dispatch, node) = (use_dispatch(), use_node_ref());
     let (unfolded, was_submitted) = (use_state_eq(Vec::new), use_state_eq(|| false));

@@ -10,7 +10,7 @@ const FRAME: usize = 64;
 const CHARACTER: usize = 8;
 
 #[derive(Clone, Copy, PartialEq)]
-pub enum Layout {
+pub(crate) enum Layout {
     /// All cards are side by side.
     Beside { is_roomy: bool },
     /// The siblings are side by side, above the result.
@@ -21,7 +21,7 @@ pub enum Layout {
 
 impl Layout {
     /// The layout with the most columns in which the siblings' words stay whole.
-    pub fn of(lines: &[Line], siblings: usize, width: usize) -> Layout {
+    pub(crate) fn of(lines: &[Line], siblings: usize, width: usize) -> Layout {
         let mut card = NARROWEST;
         for line in lines {
             for side in line.sides.iter().flatten() {
@@ -41,11 +41,11 @@ impl Layout {
     }
 
     /// Whether Keep is in the head of each sibling, and not among the other rules.
-    pub fn has_keep_in_heads(self) -> bool {
+    pub(crate) fn has_keep_in_heads(self) -> bool {
         self == Layout::Beside { is_roomy: true }
     }
 
-    pub fn class(self) -> &'static str {
+    pub(crate) fn class(self) -> &'static str {
         match self {
             Layout::Beside { .. } => "is-beside",
             Layout::Below => "is-below",

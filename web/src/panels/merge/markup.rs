@@ -8,22 +8,22 @@ use crate::parts::Abridged;
 const LONGEST_PLAIN: usize = 24;
 
 #[inline(never)]
-pub fn span(class: &'static str, content: Html) -> Html {
+pub(crate) fn span(class: &'static str, content: Html) -> Html {
     html! { <span {class}>{ content }</span> }
 }
 
 #[inline(never)]
-pub fn div(class: &'static str, hue: Option<&'static str>, content: Vec<Html>) -> Html {
+pub(crate) fn div(class: &'static str, hue: Option<&'static str>, content: Vec<Html>) -> Html {
     html! { <div class={classes!(class, hue)}>{ all(content) }</div> }
 }
 
 #[inline(never)]
-pub fn all(content: Vec<Html>) -> Html {
+pub(crate) fn all(content: Vec<Html>) -> Html {
     content.into_iter().collect()
 }
 
 /// The user's text.
-pub fn wrapped(text: &str) -> Html {
+pub(crate) fn wrapped(text: &str) -> Html {
     html! { <bdi class="merge-text">{ breakable(text) }</bdi> }
 }
 
@@ -33,7 +33,7 @@ fn breakable(text: &str) -> Html {
 }
 
 /// A value in one line of about `most` characters, which opens to all of it. `None` is a tombstone.
-pub fn one_line(value: Option<&str>, siblings: &[&str], most: usize) -> Html {
+pub(crate) fn one_line(value: Option<&str>, siblings: &[&str], most: usize) -> Html {
     match value {
         None => span("is-description", "key deleted".into()),
         Some("") => span("is-description", "(nothing)".into()),

@@ -10,14 +10,14 @@ use crate::kit::text::text;
 
 /// The props of [`MatchingField`].
 #[derive(PartialEq, Properties)]
-pub struct MatchingFieldProps {
+pub(crate) struct MatchingFieldProps {
     pub list: List,
     pub on_choose: Callback<Matching>,
 }
 
 /// The choice of a list's matching.
 #[component]
-pub fn MatchingField(MatchingFieldProps { list, on_choose }: &MatchingFieldProps) -> Html {
+pub(crate) fn MatchingField(MatchingFieldProps { list, on_choose }: &MatchingFieldProps) -> Html {
     let now = list.offered.iter().position(|it| *it == list.matching).unwrap_or(0);
     let (offered, fallback) = (list.offered.clone(), list.matching.clone());
     let chosen = on_choose.reform(move |at: String| {

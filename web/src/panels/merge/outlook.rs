@@ -1,14 +1,15 @@
 //! What a merge will store. Runs are deterministic, so the put is simply played on a copy.
 
 use dynamo_core::{ClientId, Key, RequestId, Value};
-use dynamo_scene::history::{History, Version};
+use dynamo_scene::inspect::history::{History, Version};
 use dynamo_scene::replicas::Notation;
 use dynamo_session::session::{Action, Session};
-use dynamo_sim::{Trace, View};
+use dynamo_sim::View;
+use dynamo_sim::trace::Trace;
 
 /// The version that a merge creates, whatever its value.
 #[derive(Debug, PartialEq)]
-pub struct Outlook {
+pub(crate) struct Outlook {
     /// Its number, which gives its name and colour.
     pub number: usize,
     pub clock: String,
@@ -22,7 +23,7 @@ pub struct Outlook {
 
 impl Outlook {
     /// The outcome of a merge that is submitted now. `None` if no node would store it.
-    pub fn of(
+    pub(crate) fn of(
         session: &Session,
         client: ClientId,
         key: &Key,

@@ -7,14 +7,14 @@ use super::cards::Cards;
 use super::markup::{all, span};
 
 /// The ways to a result. No choice or typed letter changes them, so no button moves.
-pub struct Offer {
+pub(crate) struct Offer {
     rules: Vec<Rule>,
     /// Replaces the usual instruction, and is shown in any window.
     request: Option<&'static str>,
 }
 
 impl Offer {
-    pub fn of(merging: &Merging, comparison: &Comparison) -> Offer {
+    pub(crate) fn of(merging: &Merging, comparison: &Comparison) -> Offer {
         let rules = comparison.offered_rules(&merging.draft);
         let can_combine = rules.iter().any(|rule| !matches!(rule, Rule::Keep(_)));
         let blank = Draft::default();
@@ -32,14 +32,14 @@ impl Offer {
     }
 
     /// What the user is asked to do, directly above the cards.
-    pub fn request(&self) -> Html {
+    pub(crate) fn request(&self) -> Html {
         html! { if let Some(text) = self.request { <p class="merge-request" data-say="text">{ text }</p> } }
     }
 }
 
 impl Cards<'_> {
     /// The rules that are not in the head of a card.
-    pub fn rules(&self, offer: &Offer) -> Html {
+    pub(crate) fn rules(&self, offer: &Offer) -> Html {
         let mut rules = offer.rules.clone();
         if self.layout.has_keep_in_heads() {
             rules.retain(|rule| !matches!(rule, Rule::Keep(_)));
@@ -55,7 +55,7 @@ impl Cards<'_> {
         html! { <div class="merge-rules" role="group" aria-label="Rules">if !lead.is_empty() { { span("merge-lead", lead.into()) } }{ buttons }</div> }
     }
 
-    pub fn rule(&self, rule: Rule) -> Html {
+    pub(crate) fn rule(&self, rule: Rule) -> Html {
         let (name, about) = match rule {
             Rule::Keep(column) => (format!("Keep {}", self.chips[column].name), ""),
             Rule::Union => ("Union".into(), " keeps every item"),
@@ -71,7 +71,7 @@ impl Cards<'_> {
     }
 
     /// A click that replaces the draft.
-    pub fn switch_to(&self, draft: Draft) -> Callback<MouseEvent> {
+    pub(crate) fn switch_to(&self, draft: Draft) -> Callback<MouseEvent> {
         self.choose.reform(move |_| draft.clone())
     }
 }

@@ -1,7 +1,7 @@
 //! The buttons of All keys and Gossip that add and remove nodes.
 
 use dynamo_core::{Key, NodeId};
-use dynamo_scene::Pick;
+use dynamo_scene::pick::Pick;
 use dynamo_session::commands::offers::removable;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::shown::Shown;
@@ -11,11 +11,11 @@ use crate::kit::prelude::*;
 use crate::panels::cluster::offer::{Offer, Press};
 use crate::state::store::Dispatch;
 
-pub fn nodes(shown: &Shown, key: &Key, dispatch: &Dispatch, place: Place) -> Html {
+pub(crate) fn nodes(shown: &Shown, key: &Key, dispatch: &Dispatch, place: Place) -> Html {
     place.group("Membership", buttons(shown, key, dispatch, place, true))
 }
 
-pub fn nodes_and_keys(shown: &Shown, key: &Key, dispatch: &Dispatch, place: Place) -> Html {
+pub(crate) fn nodes_and_keys(shown: &Shown, key: &Key, dispatch: &Dispatch, place: Place) -> Html {
     // With fewer keys than nodes, a join has next to nothing to move.
     let has_keys = shown.view.minted.len() > shown.view.nodes.len();
     let mut all = buttons(shown, key, dispatch, place, has_keys);
@@ -25,12 +25,12 @@ pub fn nodes_and_keys(shown: &Shown, key: &Key, dispatch: &Dispatch, place: Plac
     place.group("Keys and nodes", all)
 }
 
-pub fn add_keys() -> Offer {
+pub(crate) fn add_keys() -> Offer {
     Offer::new("Add keys", Press::AddKeys)
 }
 
 /// The member that is selected, or else the newest.
-pub fn chosen(shown: &Shown) -> Option<NodeId> {
+pub(crate) fn chosen(shown: &Shown) -> Option<NodeId> {
     let selected = if let Some(Pick::Node(node)) = shown.pick { Some(node) } else { None };
     removable(&shown.view, selected)
 }

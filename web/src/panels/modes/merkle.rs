@@ -12,7 +12,7 @@ use crate::kit::tag;
 use crate::panels::cluster::offer::{Offer, Press};
 use crate::state::store::Dispatch;
 
-pub fn steps(shown: &Shown, key: &Key, dispatch: &Dispatch, place: Place) -> Html {
+pub(crate) fn steps(shown: &Shown, key: &Key, dispatch: &Dispatch, place: Place) -> Html {
     if !dispatch.session().offers().shortcuts {
         return tag::hint("Finish the lesson’s exercise to try this.");
     }

@@ -22,7 +22,7 @@ const MOST_WEIGHT: u8 = 4;
 /// Whether a node has too few tokens for its weight to count. That takes a ring for each heavy node,
 /// so it is worked out only if it `is_wanted`.
 #[hook]
-pub fn use_needs_tokens(shown: &Shown, is_wanted: bool) -> bool {
+pub(crate) fn use_needs_tokens(shown: &Shown, is_wanted: bool) -> bool {
     let needs_tokens = use_memo(is_wanted.then(|| shown.view.ring.clone()), |ring| match ring {
         Some(ring) => ring.members().iter().any(|member| poor_gain(ring, member).is_some()),
         None => false,
@@ -31,7 +31,7 @@ pub fn use_needs_tokens(shown: &Shown, is_wanted: bool) -> bool {
 }
 
 /// The groups of settings. `has_tokens` is false if an embed has those in its row.
-pub fn settings(
+pub(crate) fn settings(
     shown: &Shown,
     focus: &Key,
     dispatch: &Dispatch,
@@ -61,14 +61,14 @@ pub fn settings(
 }
 
 #[derive(PartialEq, Properties)]
-pub struct WeightProps {
+pub(crate) struct WeightProps {
     pub shown: Shown,
     pub focus: Key,
 }
 
 /// The list for the weight of the selected member, or else of the newest.
 #[component]
-pub fn Weight(WeightProps { shown, focus }: &WeightProps) -> Html {
+pub(crate) fn Weight(WeightProps { shown, focus }: &WeightProps) -> Html {
     let dispatch = use_dispatch();
     let view = &shown.view;
     // A node leaves the ring to change its weight. Meanwhile the list stays its own.
@@ -95,7 +95,7 @@ pub fn Weight(WeightProps { shown, focus }: &WeightProps) -> Html {
 }
 
 /// The tokens with their label, for an embed's row.
-pub fn token_choice(shown: &Shown, key: &Key, dispatch: &Dispatch) -> Html {
+pub(crate) fn token_choice(shown: &Shown, key: &Key, dispatch: &Dispatch) -> Html {
     // The group of buttons has this name already.
     html! { <><b aria-hidden="true">{ "Tokens" }<span>{ " per node" }</span></b>{ token_buttons(shown, key, dispatch) }</> }
 }

@@ -1,6 +1,7 @@
 //! Which nodes a put and a get of one key waited for, or would wait for in the worst case.
 
-use dynamo_core::{Change, Key, NodeId, Replica, RequestId, Role};
+use dynamo_core::ring::{Replica, Role};
+use dynamo_core::{Change, Key, NodeId, RequestId};
 use dynamo_lab::risks::{Answers, Staleness};
 use dynamo_scene::replicas::{Version, latest_request, rows};
 use dynamo_scene::words::setback_predicate;
@@ -16,7 +17,7 @@ const MOST_SEARCHED: usize = 20;
 
 /// The nodes that one request waits for.
 #[derive(Debug, PartialEq)]
-pub struct Side {
+pub(crate) struct Side {
     /// The request. Without one, this is the worst case.
     pub request: Option<RequestId>,
     /// Those that counted toward its quorum.
@@ -27,7 +28,7 @@ pub struct Side {
 
 /// A write quorum and a later read quorum.
 #[derive(Debug, PartialEq)]
-pub struct Meeting {
+pub(crate) struct Meeting {
     /// The key's replicas, then the fallbacks that counted.
     pub nodes: Vec<Replica>,
     pub put: Side,
@@ -36,7 +37,7 @@ pub struct Meeting {
 
 impl Meeting {
     /// The latest put and the latest get after it, failed or not, unless the settings have changed.
-    pub fn of(run: &Run, view: &View, key: &Key) -> Self {
+    pub(crate) fn of(run: &Run, view: &View, key: &Key) -> Self {
         let (n, r, w) = view.quorum().into();
         let replicas = view.ring.preference(key, n).primaries().to_vec();
         let changed = last_change(run, view.moment.time);
@@ -92,7 +93,7 @@ impl Meeting {
     }
 
     /// The arithmetic, and what follows from it for these two quorums.
-    pub fn verdict(&self, run: &Run, view: &View, key: &Key) -> (String, String) {
+    pub(crate) fn verdict(&self, run: &Run, view: &View, key: &Key) -> (String, String) {
         let (n, r, w) = view.quorum().into();
         let names = |is_meant: &dyn Fn(&Replica) -> bool| {
             self.nodes.iter().filter(|it| is_meant(it)).map(|it| view.name(it.node)).join(", ")
@@ -175,7 +176,7 @@ impl Meeting {
 }
 
 impl Side {
-    pub fn has(&self, node: NodeId) -> bool {
+    pub(crate) fn has(&self, node: NodeId) -> bool {
         self.nodes.contains(&node)
     }
 }

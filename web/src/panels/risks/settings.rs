@@ -13,7 +13,7 @@ use crate::kit::fields::{NumberChoice, switch};
 use crate::state::store::Dispatch;
 use crate::words::{N_LABEL, R_LABEL, W_LABEL};
 
-pub fn controls(dispatch: &Dispatch, shown: &Shown) -> Html {
+pub(crate) fn controls(dispatch: &Dispatch, shown: &Shown) -> Html {
     let (dispatch, view) = (dispatch.clone(), &shown.view);
     let send = Callback::from(move |action| dispatch.dispatch(action));
     let set = send.reform(|setting| Action::in_turn(Command::Set(setting)));

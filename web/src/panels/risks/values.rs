@@ -13,7 +13,7 @@ const MOST_SEARCHED: usize = 50;
 const FIELD: &str = "\"edit\":";
 
 /// Two new values, based on the text in the form.
-pub fn values(view: &View, key: &Key, typed: &str) -> Option<[Value; 2]> {
+pub(crate) fn values(view: &View, key: &Key, typed: &str) -> Option<[Value; 2]> {
     let puts = view.minted.get(key).map_or(&[][..], |it| it.as_slice());
     let recent = puts.iter().rev().take(MOST_SEARCHED);
     let mut used: Vec<String> = recent.filter_map(|put| written(view, *put)).collect();

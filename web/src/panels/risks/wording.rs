@@ -5,14 +5,14 @@ use dynamo_lab::risks::{Answers, Cause, Conflict, Outage, Quorums, Risk, Stalene
 use dynamo_sim::View;
 
 /// An answer.
-pub struct Wording {
+pub(crate) struct Wording {
     /// The class of its colour.
     pub tone: &'static str,
     pub answer: String,
     pub assumption: &'static str,
 }
 
-pub fn question(risk: Risk) -> &'static str {
+pub(crate) fn question(risk: Risk) -> &'static str {
     match risk {
         Risk::StaleRead => "Can a read be stale?",
         Risk::LostWrite => "Can a confirmed write be lost?",
@@ -25,12 +25,12 @@ pub fn question(risk: Risk) -> &'static str {
 }
 
 /// The heading above an answer and its further parts.
-pub fn heading(risk: Risk) -> &'static str {
+pub(crate) fn heading(risk: Risk) -> &'static str {
     if risk == Risk::FailedPut { "Can a put or a get fail?" } else { question(risk) }
 }
 
 /// `None` if the settings are not covered, or if this part does not apply to them.
-pub fn wording(risk: Risk, answers: &Answers, view: &View) -> Option<Wording> {
+pub(crate) fn wording(risk: Risk, answers: &Answers, view: &View) -> Option<Wording> {
     // Only dotted versions keep every concurrent write.
     let keeps_all = view.settings.config.versions == Versioning::Dotted;
     let quorums = answers.quorums;

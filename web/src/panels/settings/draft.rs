@@ -5,15 +5,14 @@ use std::rc::Rc;
 use dynamo_session::commands::forms::{self, SetupError};
 use dynamo_session::commands::premise::Premise;
 use dynamo_session::commands::settings::{PARTITIONING, Values, repartition};
-use dynamo_sim::script::half_width;
-use dynamo_sim::script::{SETTINGS, SettingSpec};
+use dynamo_sim::script::{SETTINGS, SettingSpec, half_width};
 use dynamo_sim::{Command, Setup};
 
 use crate::kit::prelude::*;
 
 /// The settings that are being edited.
 #[derive(Clone)]
-pub struct Draft {
+pub(crate) struct Draft {
     /// The values with which the cluster began.
     pub initial: Rc<Values>,
     /// What the fields show until they are edited.
@@ -25,7 +24,7 @@ pub struct Draft {
 
 /// A form without edits.
 #[hook]
-pub fn use_draft(initial: Rc<Values>, current: Rc<Values>) -> Draft {
+pub(crate) fn use_draft(initial: Rc<Values>, current: Rc<Values>) -> Draft {
     let edits = use_state_eq(Vec::new);
     // Once the run has adopted a replay, the fields follow its values.
     use_effect_with(initial.clone(), {
@@ -37,42 +36,42 @@ pub fn use_draft(initial: Rc<Values>, current: Rc<Values>) -> Draft {
 
 impl Draft {
     /// The text of a field.
-    pub fn value(&self, name: &str) -> String {
+    pub(crate) fn value(&self, name: &str) -> String {
         let edit = self.edits.iter().find(|(edited, _)| *edited == name);
         edit.map_or_else(|| self.current.text(name), |(_, text)| text.clone())
     }
 
     /// What is wrong with a field.
-    pub fn error(&self, name: &str) -> Option<&str> {
+    pub(crate) fn error(&self, name: &str) -> Option<&str> {
         self.errors.iter().find(|(wrong, _)| *wrong == name).map(|(_, error)| error.as_str())
     }
 
     /// Whether the field or the cluster has left the value with which the cluster began.
-    pub fn is_changed(&self, name: &str) -> bool {
+    pub(crate) fn is_changed(&self, name: &str) -> bool {
         let initial = self.initial.text(name);
         self.value(name) != initial || self.current.text(name) != initial
     }
 
     /// The settings whose edits have not been applied.
-    pub fn pending(&self) -> Vec<&'static SettingSpec> {
+    pub(crate) fn pending(&self) -> Vec<&'static SettingSpec> {
         let pending = self.edits.iter().filter(|(name, text)| *text != self.current.text(name));
         pending.filter_map(|(name, _)| SettingSpec::find(name)).collect()
     }
 
     /// Every value that differs from the start of the run, or that the run has changed.
-    pub fn premise(&self) -> Premise {
+    pub(crate) fn premise(&self) -> Premise {
         let changed = SETTINGS.iter().filter(|spec| self.is_changed(spec.name));
         Premise::new(changed.map(|spec| (spec.name, self.value(spec.name))).collect())
     }
 
     /// The edits that put every field back to the value with which the cluster began.
-    pub fn restoration(&self) -> Vec<(&'static str, String)> {
+    pub(crate) fn restoration(&self) -> Vec<(&'static str, String)> {
         let initial = SETTINGS.iter().map(|spec| (spec.name, self.initial.text(spec.name)));
         initial.filter(|(name, text)| self.value(name) != *text).collect()
     }
 
     /// Replaces the text of some fields. One that gets the cluster's value follows the cluster again.
-    pub fn edit(&self, fields: &[(&'static str, String)]) {
+    pub(crate) fn edit(&self, fields: &[(&'static str, String)]) {
         let others = |list: &[(&'static str, String)]| {
             let mut list = list.to_vec();
             list.retain(|(name, _)| fields.iter().all(|(edited, _)| edited != name));
@@ -86,13 +85,13 @@ impl Draft {
     }
 
     /// Discards the edits.
-    pub fn clear(&self) {
+    pub(crate) fn clear(&self) {
         self.edits.set(Vec::new());
     }
 
     /// The commands for the edits, or shows what is wrong. A new run needs only those for settings
     /// that its setup lacks.
-    pub fn commands(&self, members: usize, is_new_run: bool) -> Option<Vec<Command>> {
+    pub(crate) fn commands(&self, members: usize, is_new_run: bool) -> Option<Vec<Command>> {
         let now = self.current.setup.quorum.n();
         let n = half_width(&self.value("n")).trim().parse().unwrap_or(now);
         let (mut commands, mut errors) = (Vec::new(), Vec::new());
@@ -122,14 +121,14 @@ impl Draft {
     }
 
     /// Applies the edits to a setup, or shows what is wrong with them.
-    pub fn apply(&self, setup: Setup) -> Option<Setup> {
+    pub(crate) fn apply(&self, setup: Setup) -> Option<Setup> {
         let result = self.applied(setup);
         self.errors.set(result.as_ref().err().cloned().unwrap_or_default());
         result.ok()
     }
 
     /// A setup with the edits, or what is wrong with them.
-    pub fn applied(&self, setup: Setup) -> Result<Setup, Vec<SetupError>> {
+    pub(crate) fn applied(&self, setup: Setup) -> Result<Setup, Vec<SetupError>> {
         // An unchanged `strategy` must not override the one that `positions` implies.
         let mut fields = (*self.edits).clone();
         fields.retain(|(name, text)| *text != self.current.text(name));

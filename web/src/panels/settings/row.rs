@@ -14,7 +14,7 @@ const SHORT: usize = 5;
 
 /// The line of a setting. One that the search hides stays in the document, where a reload finds
 /// its text.
-pub fn row(
+pub(crate) fn row(
     draft: &Draft,
     spec: &'static SettingSpec,
     is_found: bool,
@@ -70,7 +70,7 @@ pub fn row(
 }
 
 /// A value as its control shows it.
-pub fn in_words(spec: &SettingSpec, value: &str) -> String {
+pub(crate) fn in_words(spec: &SettingSpec, value: &str) -> String {
     match value {
         "" => "empty".into(),
         _ if choices(spec).is_empty() => value.into(),

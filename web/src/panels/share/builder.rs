@@ -19,7 +19,7 @@ const CODE: &str = "share-embed";
 const PAUSE: u32 = 400;
 
 #[derive(PartialEq, Properties)]
-pub struct BuilderProps {
+pub(crate) struct BuilderProps {
     /// What is embedded, or why it cannot be.
     pub embedding: Result<Embedding, String>,
     /// The address that the code leads to.
@@ -32,7 +32,7 @@ pub struct BuilderProps {
 
 /// The code, its options and the preview.
 #[component]
-pub fn Builder(BuilderProps { embedding, site, copied, is_run }: &BuilderProps) -> Html {
+pub(crate) fn Builder(BuilderProps { embedding, site, copied, is_run }: &BuilderProps) -> Html {
     let dispatch = use_dispatch();
     let options = use_state_eq(|| {
         let Ok(embedding) = embedding else { return Options::default() };

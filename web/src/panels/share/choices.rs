@@ -23,7 +23,11 @@ fn controls_of(topic: Topic) -> &'static [Control] {
 }
 
 /// The checkboxes, if there is anything to choose.
-pub fn choices(embedding: &Embedding, options: &Options, on_change: &Callback<Options>) -> Html {
+pub(crate) fn choices(
+    embedding: &Embedding,
+    options: &Options,
+    on_change: &Callback<Options>,
+) -> Html {
     let chosen = options.chosen();
     let control = |&control: &Control| {
         let is_chosen = chosen.has(control);

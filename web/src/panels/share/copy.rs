@@ -8,10 +8,10 @@ use crate::platform::clipboard;
 use crate::words::NOT_COPIED;
 
 /// The field that was copied last, and whether the browser allowed that.
-pub type Copied = UseStateHandle<Option<(&'static str, bool)>>;
+pub(crate) type Copied = UseStateHandle<Option<(&'static str, bool)>>;
 
 /// A text with a button to copy it, or why there is none.
-pub fn line(
+pub(crate) fn line(
     id: &'static str,
     label: &'static str,
     text: &Result<String, String>,

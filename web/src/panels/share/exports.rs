@@ -12,13 +12,13 @@ use crate::state::store::Dispatch;
 use crate::words::SAVE_AS_A_FILE;
 
 /// For a package that has the same tasks in each attempt.
-pub const LIMIT_ATTEMPTS: &str = "In Moodle, set “Number of attempts” to 1. The default is unlimited, so a student could see the answers and start again.";
+pub(crate) const LIMIT_ATTEMPTS: &str = "In Moodle, set “Number of attempts” to 1. The default is unlimited, so a student could see the answers and start again.";
 const WHOLE_DOCUMENT: &str =
     "The whole document, with its questions and branches. Open it here to edit it again.";
 const ONLY_THE_COPY: &str = "The script of this copy, with its branches.";
 
 /// The lesson as a package or as Markdown, if there is one.
-pub fn lesson(subject: &Subject, dispatch: &Dispatch) -> Html {
+pub(crate) fn lesson(subject: &Subject, dispatch: &Dispatch) -> Html {
     let Some(LessonFile { title, source }) = subject.lesson_file() else { return Html::default() };
     let button = |name: &'static str, onclick: Callback<MouseEvent>| {
         html! { <button type="button" class="button" disabled={subject.obstacle.is_some()} {onclick}>{ name }</button> }
@@ -47,7 +47,7 @@ fn save_markdown(title: &str, source: &str, dispatch: &Dispatch) -> Callback<Mou
 }
 
 /// The document as a file that opens here again.
-pub fn file(subject: &Subject, dispatch: &Dispatch) -> Html {
+pub(crate) fn file(subject: &Subject, dispatch: &Dispatch) -> Html {
     let explanation = if subject.session.is_slide_copy() {
         ONLY_THE_COPY
     } else if subject.is_authored() {
@@ -70,7 +70,7 @@ fn save_document(dispatch: &Dispatch) -> Callback<MouseEvent> {
 }
 
 /// Saves the file that replaces a link which nobody else can follow.
-pub fn save_for_others(subject: &Subject, dispatch: &Dispatch) -> Callback<MouseEvent> {
+pub(crate) fn save_for_others(subject: &Subject, dispatch: &Dispatch) -> Callback<MouseEvent> {
     match subject.lesson_file() {
         Some(LessonFile { title, source }) if subject.is_lesson() && subject.obstacle.is_none() => {
             Package::Html.download(title, source, dispatch)
@@ -80,7 +80,7 @@ pub fn save_for_others(subject: &Subject, dispatch: &Dispatch) -> Callback<Mouse
 }
 
 /// Pictures and logs of the shown run, and the printout of what the link's `fragment` opens.
-pub fn pictures(
+pub(crate) fn pictures(
     props: &ShareProps,
     subject: &Subject,
     fragment: Option<&str>,

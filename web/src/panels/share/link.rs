@@ -20,7 +20,7 @@ const FROM_THE_START: &str =
 const ONLY_THE_COPY: &str = "The link contains only this copy, and opens it at the current simulation time. Nothing is uploaded.";
 
 /// The link as it is chosen now.
-pub struct Link {
+pub(crate) struct Link {
     /// Its part after the `#`, or why there is no link.
     pub fragment: Result<String, String>,
     /// The part before that.
@@ -32,7 +32,7 @@ pub struct Link {
 
 /// The link to a subject on a site.
 #[hook]
-pub fn use_link(subject: &Subject, site: &str, copied: &Copied) -> Link {
+pub(crate) fn use_link(subject: &Subject, site: &str, copied: &Copied) -> Link {
     let starts_here = use_state_eq(|| false);
     // An author is at a later step only to edit or try it.
     let lesson = subject.session.document.custom_lesson();
@@ -57,7 +57,7 @@ pub fn use_link(subject: &Subject, site: &str, copied: &Copied) -> Link {
 
 impl Link {
     /// The link with its explanation. `shown` is the session beneath the dialog.
-    pub fn section(
+    pub(crate) fn section(
         &self,
         shown: &Session,
         subject: &Subject,

@@ -5,7 +5,7 @@ use crate::kit::prelude::*;
 use crate::kit::tag;
 
 /// The warning, with a button that saves a file which works elsewhere.
-pub fn warning(save: Callback<MouseEvent>) -> Html {
+pub(crate) fn warning(save: Callback<MouseEvent>) -> Html {
     html! {
         if is_from_disk() {
             <div class="work-warning is-local">

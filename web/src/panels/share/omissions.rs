@@ -8,7 +8,7 @@ const DRAFT: &str = "Your draft in the text editor is not applied, so it is not 
     Open it under Tools, Your work.";
 
 /// One for a draft, for each unapplied edit, and for each question that has lost its step.
-pub fn warnings(session: &Session, workspace: &Workspace) -> Vec<String> {
+pub(crate) fn warnings(session: &Session, workspace: &Workspace) -> Vec<String> {
     let mut all = Vec::from_iter(workspace.has_draft_for(session).then(|| DRAFT.into()));
     // A lesson that its author is trying was made from their steps.
     let source = session.is_trial().then(|| session.reduce(Navigate::EndTrial));

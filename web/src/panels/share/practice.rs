@@ -26,7 +26,7 @@ const NEW_PROBLEMS: &str =
 
 /// The props of [`SharePractice`].
 #[derive(PartialEq, Properties)]
-pub struct SharePracticeProps {
+pub(crate) struct SharePracticeProps {
     /// The open set.
     pub practice: Rc<Practice>,
     /// Begins to present.
@@ -37,7 +37,7 @@ pub struct SharePracticeProps {
 
 /// The dialog for assigning a practice set.
 #[component]
-pub fn SharePractice(props: &SharePracticeProps) -> Html {
+pub(crate) fn SharePractice(props: &SharePracticeProps) -> Html {
     let SharePracticeProps { practice, on_present, on_close } = props;
     const TITLE: &str = "Practice problems";
     let (dispatch, is_same, copied) =

@@ -6,7 +6,7 @@ use crate::adapters::embed_code::{Embedding, Kind, Options};
 use crate::platform::controls::Controls;
 
 /// The text to store, with one `NAME=VALUE` on each line.
-pub fn text(options: &Options) -> String {
+pub(crate) fn text(options: &Options) -> String {
     let mut text = format!("start={}\ncontrols={}\n", options.start, options.controls);
     // Each mode has other controls to choose from.
     if options.controls == Options::CHOSEN {
@@ -16,7 +16,7 @@ pub fn text(options: &Options) -> String {
 }
 
 /// The options to begin with. A stored value that this embed does not offer is ignored.
-pub fn options(embedding: &Embedding, stored: &str) -> Options {
+pub(crate) fn options(embedding: &Embedding, stored: &str) -> Options {
     let mut options = embedding.defaults.clone();
     for (name, value) in stored.lines().filter_map(|line| line.split_once('=')) {
         match (name, value) {

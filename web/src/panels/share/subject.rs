@@ -11,7 +11,7 @@ use dynamo_session::session::{Action, Session};
 use crate::adapters::embed_code::Embedding;
 
 /// What is shared.
-pub struct Subject {
+pub(crate) struct Subject {
     /// The state that a link opens. For a run with questions, that is its lesson.
     pub session: Rc<Session>,
     /// Why the lesson cannot be published.
@@ -23,14 +23,14 @@ pub struct Subject {
 }
 
 /// The title and the Markdown of a lesson.
-pub struct LessonFile<'a> {
+pub(crate) struct LessonFile<'a> {
     pub title: &'a str,
     pub source: &'a str,
 }
 
 impl Subject {
     /// What is shared of a session that has this view beside its ring.
-    pub fn new(session: &Rc<Session>, view: Tab) -> Subject {
+    pub(crate) fn new(session: &Rc<Session>, view: Tab) -> Subject {
         let (session, obstacle) = shared(session);
         // While a lesson's text is put aside, the link is that of its run.
         let is_run = matches!(session.document.activity, Activity::Sandbox(_));
@@ -44,23 +44,23 @@ impl Subject {
     }
 
     /// The file of the open lesson, even if its text is put aside.
-    pub fn lesson_file(&self) -> Option<LessonFile<'_>> {
+    pub(crate) fn lesson_file(&self) -> Option<LessonFile<'_>> {
         let study = self.session.document.study()?;
         Some(LessonFile { title: &study.lesson.title, source: study.source()? })
     }
 
     /// Whether the link opens that lesson, and not a run.
-    pub fn is_lesson(&self) -> bool {
+    pub(crate) fn is_lesson(&self) -> bool {
         self.lesson_file().is_some() && self.session.document.shared_lesson().is_some()
     }
 
     /// The lesson that the link opens, if it has graded tasks.
-    pub fn graded_lesson(&self) -> Option<&Study> {
+    pub(crate) fn graded_lesson(&self) -> Option<&Study> {
         self.session.document.study().filter(|study| self.is_lesson() && !study.tasks.is_empty())
     }
 
     /// Whether it has a text that does not come from the playground.
-    pub fn is_authored(&self) -> bool {
+    pub(crate) fn is_authored(&self) -> bool {
         self.session.document.custom_lesson().is_some() || self.session.document.has_own_text()
     }
 }

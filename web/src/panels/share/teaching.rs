@@ -7,7 +7,7 @@ use crate::kit::prelude::*;
 use crate::kit::tag;
 
 /// How a teacher without a learning platform gets results, and the code that those must have.
-pub fn results(code: &str) -> Html {
+pub(crate) fn results(code: &str) -> Html {
     html! {
         <section>
             { tag::heading("Results") }
@@ -20,7 +20,7 @@ pub fn results(code: &str) -> Html {
 }
 
 /// On the copy of a slide: that it is only a copy, and the way to the whole document.
-pub fn slide_copy(session: &Session, on_share_document: Callback<MouseEvent>) -> Html {
+pub(crate) fn slide_copy(session: &Session, on_share_document: Callback<MouseEvent>) -> Html {
     let interruption = session.presentation.interruption().filter(|_| session.is_slide_copy());
     let Some(Interruption { slide, origin }) = interruption else { return Html::default() };
     let whole = if origin == Origin::Lesson { "lesson" } else { "document" };
@@ -36,7 +36,7 @@ pub fn slide_copy(session: &Session, on_share_document: Callback<MouseEvent>) ->
 }
 
 /// Present, and the way to the editor if there is one.
-pub fn section(
+pub(crate) fn section(
     session: &Session,
     on_present: Callback<MouseEvent>,
     on_edit: Option<Callback<MouseEvent>>,

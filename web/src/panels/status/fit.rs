@@ -7,7 +7,7 @@ use crate::kit::prelude::*;
 
 /// That number, which is at least 1, and the invisible copy of all sentences that measures it.
 #[hook]
-pub fn use_fitting(sentences: &[&str]) -> (usize, Html) {
+pub(crate) fn use_fitting(sentences: &[&str]) -> (usize, Html) {
     let ruler = use_node_ref();
     let size = use_size(&ruler);
     let fitting = use_state_eq(|| 1);

@@ -1,6 +1,7 @@
 //! The rarer fields of a request, under "More options".
 
-use dynamo_core::{NodeId, Quorum};
+use dynamo_core::NodeId;
+use dynamo_core::quorum::Quorum;
 use dynamo_session::commands::forms::{OperationErrors, OperationForm, PutOptions};
 use dynamo_session::session::{Action, Merge};
 use dynamo_sim::View;
@@ -11,14 +12,14 @@ use crate::kit::prelude::*;
 use crate::state::store::use_dispatch;
 
 /// Each node with its name in the list.
-pub fn node_labels(view: &View) -> Vec<(NodeId, String)> {
+pub(crate) fn node_labels(view: &View) -> Vec<(NodeId, String)> {
     let label = |name, is_up| if is_up { name } else { format!("{name} (down)") };
     view.nodes.iter().map(|(id, node)| (*id, label(view.name(*id), node.is_up()))).collect()
 }
 
 /// Lets the put of a merge use these options for as long as their form exists.
 #[hook]
-pub fn use_for_merge(options: PutOptions) {
+pub(crate) fn use_for_merge(options: PutOptions) {
     let dispatch = use_dispatch();
     let tell = move |options| {
         if dispatch.session().put_options() != options {
@@ -34,7 +35,7 @@ pub fn use_for_merge(options: PutOptions) {
 
 /// The props of [`Options`].
 #[derive(Clone, PartialEq, Properties)]
-pub struct OptionsProps {
+pub(crate) struct OptionsProps {
     pub is_open: bool,
     pub quorum: Quorum,
     pub nodes: Vec<(NodeId, String)>,
@@ -44,7 +45,7 @@ pub struct OptionsProps {
 
 /// The node to ask, R and W, and whether to write without the context.
 #[component]
-pub fn Options(props: &OptionsProps) -> Html {
+pub(crate) fn Options(props: &OptionsProps) -> Html {
     let OptionsProps { is_open, quorum, nodes, form, errors } = props;
     // The list shows "any node" once the chosen one is gone, and the form must agree.
     let is_gone = !form.via.is_empty() && nodes.iter().all(|it| it.0.to_string() != form.via);

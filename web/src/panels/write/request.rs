@@ -12,7 +12,7 @@ use crate::kit::prelude::*;
 use crate::kit::tag;
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct RequestProps {
+pub(crate) struct RequestProps {
     pub(crate) pieces: Vec<Piece>,
     pub state: RequestState,
     /// Whether its first button, Put or else Get, is the main one.
@@ -23,7 +23,7 @@ pub struct RequestProps {
 const SHORT_KEY: usize = 8;
 
 /// Whether the key and the value need a row each.
-pub fn has_long_fields(state: &RequestState) -> bool {
+pub(crate) fn has_long_fields(state: &RequestState) -> bool {
     has_long_key(state) || state.value.length > Some(LINE) || state.value.text.contains('\n')
 }
 
@@ -33,7 +33,7 @@ fn has_long_key(state: &RequestState) -> bool {
 
 /// The fields and the buttons. Nothing here depends on the moment, so it rests while time passes.
 #[component]
-pub fn Request(RequestProps { pieces, state, is_main }: &RequestProps) -> Html {
+pub(crate) fn Request(RequestProps { pieces, state, is_main }: &RequestProps) -> Html {
     let RequestState { known, client, form, value, replaced, errors, ask, .. } = state;
     let has = |piece| pieces.contains(&piece);
     let ValueField { text: value, length, is_open, on_open, on_input, .. } = value.clone();

@@ -15,7 +15,7 @@ use crate::panels::dropped::Dropped;
 
 /// The answer to the last request, with `before` above it. A delete without a context has an offer
 /// in place of both.
-pub fn result(shown: &Shown, state: &RequestState, can_fold: bool, before: Html) -> Html {
+pub(crate) fn result(shown: &Shown, state: &RequestState, can_fold: bool, before: Html) -> Html {
     if state.needs_read {
         return read_first(*state.client, &state.form, state.ask.reform(|_| Verb::Get));
     }
@@ -31,7 +31,7 @@ pub fn result(shown: &Shown, state: &RequestState, can_fold: bool, before: Html)
 }
 
 /// The result in a widget: an error of the form or else the answer, with Merge beside it.
-pub fn result_line(shown: &Shown, state: &RequestState, merge: Option<Html>) -> Html {
+pub(crate) fn result_line(shown: &Shown, state: &RequestState, merge: Option<Html>) -> Html {
     let error = state.errors.key.as_ref().or(state.errors.value.as_ref());
     let result = if let Some(error) = error {
         html! { <p class="error" role="alert">{ error }</p> }
@@ -44,7 +44,7 @@ pub fn result_line(shown: &Shown, state: &RequestState, merge: Option<Html>) -> 
 }
 
 /// What the user's last put has dropped from its siblings.
-pub fn losses(shown: &Shown) -> Option<Html> {
+pub(crate) fn losses(shown: &Shown) -> Option<Html> {
     let last = latest_request(&shown.view, shown.focus.as_ref()?)?;
     let put = last.started.request;
     let is_stored = matches!(last.ended, Some((_, Ended::Stored, _)));
@@ -53,7 +53,7 @@ pub fn losses(shown: &Shown) -> Option<Html> {
 }
 
 /// What Put would do to the siblings, while its value is folded away.
-pub fn hidden_put(siblings: &str, value: &str) -> Html {
+pub(crate) fn hidden_put(siblings: &str, value: &str) -> Html {
     html! {
         <p class="hidden-put" title={value.to_string()}>
             { format!("Put replaces {siblings}") }

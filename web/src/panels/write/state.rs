@@ -22,7 +22,7 @@ use crate::state::store::use_dispatch;
 
 /// What the user has entered, and the callbacks that act on it.
 #[derive(Clone, PartialEq)]
-pub struct RequestState {
+pub(crate) struct RequestState {
     pub known: Rc<Known>,
     pub client: UseStateHandle<ClientId>,
     pub form: FormState,
@@ -52,7 +52,11 @@ struct Unread {
 /// The form's state. `turn` is the run where a button applies. `reveal` is set when a field is
 /// wrong, which may be folded or under More.
 #[hook]
-pub fn use_request(shown: &Shown, turn: &Shown, reveal: UseStateSetter<bool>) -> RequestState {
+pub(crate) fn use_request(
+    shown: &Shown,
+    turn: &Shown,
+    reveal: UseStateSetter<bool>,
+) -> RequestState {
     let client = use_client(shown, turn);
     let form = use_form(shown);
     let value = use_value(turn, Key::new(form.key.as_str()).ok(), *client);

@@ -9,7 +9,7 @@ use dynamo_sim::script::OperationCommand;
 
 /// The form as it is filled in.
 #[derive(Clone, PartialEq)]
-pub struct Draft {
+pub(crate) struct Draft {
     pub client: ClientId,
     pub form: OperationForm,
     /// The N that limits the form's R and W.
@@ -20,7 +20,7 @@ pub struct Draft {
 
 /// What a press leads to.
 #[derive(Debug, PartialEq)]
-pub enum Submission {
+pub(crate) enum Submission {
     Send(OperationCommand),
     /// The put would replace siblings with an empty value. The text says what to do.
     NeedsValue(String),
@@ -31,14 +31,14 @@ pub enum Submission {
 
 impl Draft {
     /// A client's form, in the run where a button applies.
-    pub fn new(turn: &Shown, client: ClientId, form: OperationForm) -> Draft {
+    pub(crate) fn new(turn: &Shown, client: ClientId, form: OperationForm) -> Draft {
         // A blind write has no context, so it replaces nothing.
         let key = if form.forgets { None } else { Key::new(form.key.as_str()).ok() };
         let replaced = key.and_then(|key| replaced(turn, &key, client));
         Draft { client, form, n: turn.view.quorum().n(), replaced }
     }
 
-    pub fn submit(&self, verb: Verb, session: &Session) -> Submission {
+    pub(crate) fn submit(&self, verb: Verb, session: &Session) -> Submission {
         // The page has emptied the field, so as not to choose a sibling.
         if let Some(siblings) = &self.replaced
             && verb == Verb::Put

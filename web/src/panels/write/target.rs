@@ -15,7 +15,7 @@ use crate::kit::text::text;
 use crate::state::store::use_dispatch;
 
 /// The characters that fit into a field with a line of its own.
-pub const LINE: usize = 26;
+pub(crate) const LINE: usize = 26;
 /// With more clients than this, they are chosen from a list.
 const MOST_SEGMENTS: usize = 4;
 /// Matches if Value has room for a row of its own, which leaves room for a button for each client.
@@ -23,19 +23,19 @@ const ROOMY: &str = "(width >= 64rem) and (height >= 42rem)";
 
 /// The clients and the keys of a run.
 #[derive(PartialEq, Eq)]
-pub struct Known {
+pub(crate) struct Known {
     clients: Vec<ClientId>,
     keys: Vec<Key>,
 }
 
 impl Known {
-    pub fn of(run: &SharedRun) -> Known {
+    pub(crate) fn of(run: &SharedRun) -> Known {
         Known { clients: clients(&run.get()), keys: run.index().keys.clone() }
     }
 }
 
 #[derive(PartialEq, Properties)]
-pub struct TargetProps {
+pub(crate) struct TargetProps {
     pub(crate) pieces: Vec<Piece>,
     pub known: Rc<Known>,
     pub client: UseStateHandle<ClientId>,
@@ -45,7 +45,7 @@ pub struct TargetProps {
 }
 
 #[component]
-pub fn Target(TargetProps { pieces, known, client, form, error }: &TargetProps) -> Html {
+pub(crate) fn Target(TargetProps { pieces, known, client, form, error }: &TargetProps) -> Html {
     let choose = {
         let (client, known) = (client.clone(), known.clone());
         Callback::from(move |name: String| {

@@ -10,7 +10,7 @@ use crate::kit::prelude::*;
 
 /// The state of the field.
 #[derive(Clone, PartialEq)]
-pub struct ValueField {
+pub(crate) struct ValueField {
     pub text: String,
     /// The number of characters that it has room for. None keeps it to one line.
     pub length: Option<usize>,
@@ -36,7 +36,7 @@ enum Origin {
 }
 
 #[hook]
-pub fn use_value(shown: &Shown, key: Option<Key>, client: ClientId) -> ValueField {
+pub(crate) fn use_value(shown: &Shown, key: Option<Key>, client: ClientId) -> ValueField {
     let typed = use_state_eq(|| None::<String>);
     let origin = use_state_eq(|| Origin::Stored);
     let is_open = use_state_eq(|| false);

@@ -17,7 +17,7 @@ const SLACK: f64 = 3.0;
 
 /// The props of [`MoreBelow`].
 #[derive(PartialEq, Properties)]
-pub struct MoreBelowProps {
+pub(crate) struct MoreBelowProps {
     /// Selects the last part that has to be read. Views or links may follow it.
     pub last_selector: &'static str,
     /// Tells this text from the previous one, whose elements it may have replaced.
@@ -27,7 +27,7 @@ pub struct MoreBelowProps {
 
 /// It belongs in the footer of the text's pane, and is there only while the text is cut off.
 #[component]
-pub fn MoreBelow(MoreBelowProps { last_selector, text_key }: &MoreBelowProps) -> Html {
+pub(crate) fn MoreBelow(MoreBelowProps { last_selector, text_key }: &MoreBelowProps) -> Html {
     let last_selector = *last_selector;
     let is_cut_off = use_state_eq(|| false);
     let set_cut_off = is_cut_off.setter();

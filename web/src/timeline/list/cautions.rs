@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use dynamo_session::course::predicted::Predicted;
 use dynamo_session::session::{Branching, Session};
-use dynamo_sim::Place;
+use dynamo_sim::history::Place;
 use yew::prelude::*;
 
 use super::fields::Fields;
@@ -13,7 +13,7 @@ use super::fields::Fields;
 const FOCUS: &str = ".is-open > .step-row,.steps-add";
 
 /// The name of the shown branch, and the way back.
-pub fn branch(fields: &Fields, session: &Session) -> Html {
+pub(crate) fn branch(fields: &Fields, session: &Session) -> Html {
     let Some(branch) = session.document.tree.branch(session.document.place) else {
         return html! {};
     };
@@ -27,7 +27,7 @@ pub fn branch(fields: &Fields, session: &Session) -> Html {
 }
 
 /// The new result of a predicted step. `on_checked` renders the list, whose script stays the same.
-pub fn answer(fields: &Fields, predicted: &Predicted, on_checked: Callback<()>) -> Html {
+pub(crate) fn answer(fields: &Fields, predicted: &Predicted, on_checked: Callback<()>) -> Html {
     let checked = predicted.clone();
     let confirm = Rc::new(move |session: &Session| {
         on_checked.emit(());

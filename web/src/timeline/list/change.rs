@@ -15,7 +15,7 @@ use crate::kit::hooks::{focus_first, reveal, use_window_event};
 use crate::kit::tag;
 
 #[derive(PartialEq, Properties)]
-pub struct ChangeProps {
+pub(crate) struct ChangeProps {
     pub fields: Fields,
     pub index: usize,
     pub commands: Vec<Command>,
@@ -105,7 +105,7 @@ fn use_commands_field(props: &ChangeProps) -> (Html, bool) {
 }
 
 #[component]
-pub fn Change(props: &ChangeProps) -> Html {
+pub(crate) fn Change(props: &ChangeProps) -> Html {
     let ChangeProps { fields, index, commands, look, .. } = props;
     let (index, look) = (*index, *look);
     let (field, is_unapplied) = use_commands_field(props);

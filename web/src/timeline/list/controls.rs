@@ -9,14 +9,14 @@ use dynamo_session::trace::shared::SharedRun;
 use crate::kit::prelude::*;
 
 #[derive(PartialEq, Properties)]
-pub struct ControlsProps {
+pub(crate) struct ControlsProps {
     pub outline: Rc<Outline>,
     pub run: SharedRun,
     pub index: usize,
 }
 
 #[component]
-pub fn Controls(ControlsProps { outline, run, index }: &ControlsProps) -> Html {
+pub(crate) fn Controls(ControlsProps { outline, run, index }: &ControlsProps) -> Html {
     // No text is part of this, so typing computes nothing again.
     let script = run.get().script().without_comments();
     let goal = outline.items[*index].question.goal.clone();

@@ -13,7 +13,7 @@ const NO_COMMAND: &str = "Enter a command. To remove the step, choose Delete.";
 
 /// The text in a step's field. Unlike a caption, half a command cannot be applied.
 #[derive(Clone, PartialEq)]
-pub struct Draft {
+pub(crate) struct Draft {
     /// The commands of the step.
     pub original: Vec<Command>,
     /// The value of a single put, or else the commands as lines of a script.
@@ -60,7 +60,7 @@ impl Draft {
     }
 
     /// The commands that it stands for, or why it cannot be applied.
-    pub fn read(&self, setup: &Setup) -> Result<Vec<Command>, String> {
+    pub(crate) fn read(&self, setup: &Setup) -> Result<Vec<Command>, String> {
         let mut commands = self.original.clone();
         if self.is_value
             && let Some(value) = value_of_single_put(&mut commands)
@@ -81,13 +81,13 @@ impl Draft {
     }
 
     /// Whether it differs from the step.
-    pub fn is_changed(&self, setup: &Setup) -> bool {
+    pub(crate) fn is_changed(&self, setup: &Setup) -> bool {
         self.read(setup).as_ref() != Ok(&self.original)
     }
 
     /// The same change as lines of a script, or with the reason why it is none. It keeps an
     /// earlier error, because the change is still not applied.
-    pub fn as_lines(&self, setup: &Setup) -> Draft {
+    pub(crate) fn as_lines(&self, setup: &Setup) -> Draft {
         match self.read(setup) {
             Ok(commands) => {
                 let text = printed(&commands, setup);
@@ -115,7 +115,7 @@ impl Draft {
 
 /// The draft for the step with this index, and a callback that replaces it, or drops it for `None`.
 #[hook]
-pub fn use_draft(
+pub(crate) fn use_draft(
     dispatch: &Dispatch,
     index: usize,
     commands: &[Command],

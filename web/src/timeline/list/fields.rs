@@ -20,11 +20,11 @@ const MOST_STORED: usize = 20_000;
 /// The session after a press.
 type Press = Rc<dyn Fn(&Session) -> Session>;
 /// The session after a text was typed, which may continue the last change.
-pub type Typing = Rc<dyn Fn(&Session, String, bool) -> Session>;
+pub(crate) type Typing = Rc<dyn Fn(&Session, String, bool) -> Session>;
 
 /// Makes those controls.
 #[derive(Clone)]
-pub struct Fields {
+pub(crate) struct Fields {
     pub dispatch: Dispatch,
     /// The ID and the text of the field that was last typed in. The script drops spaces at the ends.
     typed: Rc<RefCell<(String, String)>>,
@@ -42,47 +42,47 @@ impl PartialEq for Fields {
 }
 
 impl Fields {
-    pub fn new(dispatch: Dispatch) -> Self {
+    pub(crate) fn new(dispatch: Dispatch) -> Self {
         Fields { dispatch, typed: Rc::default(), focus: "", limit: 240, due: Rc::default() }
     }
 
     /// For a control that its own press moves or removes.
-    pub fn focusing(&self, focus: &'static str) -> Self {
+    pub(crate) fn focusing(&self, focus: &'static str) -> Self {
         Fields { focus, ..self.clone() }
     }
 
     /// For a text of several sentences.
-    pub fn long(&self) -> Self {
+    pub(crate) fn long(&self) -> Self {
         Fields { limit: 1_000, ..self.clone() }
     }
 
-    pub fn take_focus(&self) -> Option<&'static str> {
+    pub(crate) fn take_focus(&self) -> Option<&'static str> {
         self.due.take().filter(|it| !it.is_empty())
     }
 
-    pub fn apply(&self, change: &dyn Fn(&Session) -> Session) {
+    pub(crate) fn apply(&self, change: &dyn Fn(&Session) -> Session) {
         self.typed.take();
         self.due.set(Some(self.focus));
         self.dispatch.replace(change(&self.dispatch.session()));
     }
 
-    pub fn callback(&self, press: Press) -> Callback<MouseEvent> {
+    pub(crate) fn callback(&self, press: Press) -> Callback<MouseEvent> {
         let fields = self.clone();
         Callback::from(move |_| fields.apply(&*press))
     }
 
-    pub fn button(&self, name: &'static str, class: &'static str, press: Press) -> Html {
+    pub(crate) fn button(&self, name: &'static str, class: &'static str, press: Press) -> Html {
         html! { <button type="button" {class} onclick={self.callback(press)}>{ name }</button> }
     }
 
     /// A callback that changes the outline, and then moves the focus if `focusing` has asked for it.
-    pub fn edit_callback<E>(&self, change: impl Fn(&mut Outline) + 'static) -> Callback<E> {
+    pub(crate) fn edit_callback<E>(&self, change: impl Fn(&mut Outline) + 'static) -> Callback<E> {
         let fields = self.clone();
         Callback::from(move |_| fields.apply(&|session| session.with_outline(&change, false)))
     }
 
     /// The field for the text that `locate` finds in the outline.
-    pub fn outline_input(
+    pub(crate) fn outline_input(
         &self,
         id: &str,
         value: &str,
@@ -96,7 +96,7 @@ impl Fields {
     }
 
     /// A text field. The keys that are typed in a row are one change for Undo.
-    pub fn input(&self, id: &str, value: &str, placeholder: &str, typing: Typing) -> Html {
+    pub(crate) fn input(&self, id: &str, value: &str, placeholder: &str, typing: Typing) -> Html {
         let (own, stored) = (id.to_string(), value.to_string());
         let draft = move |typed: &(String, String)| {
             (typed.0 == own && one_line(&typed.1) == stored).then(|| typed.1.clone())

@@ -17,7 +17,7 @@ use crate::words::capitalized_unless_name;
 const SHORT: usize = 3;
 
 #[derive(PartialEq, Properties)]
-pub struct GoalProps {
+pub(crate) struct GoalProps {
     pub outline: Rc<Outline>,
     pub run: SharedRun,
     pub index: usize,
@@ -26,7 +26,7 @@ pub struct GoalProps {
 }
 
 #[component]
-pub fn Goal(GoalProps { outline, run, index, on_change }: &GoalProps) -> Html {
+pub(crate) fn Goal(GoalProps { outline, run, index, on_change }: &GoalProps) -> Html {
     // No text is part of this, so typing starts nothing again.
     let script = run.get().script().without_comments();
     let goal = outline.items[*index].question.goal.clone();

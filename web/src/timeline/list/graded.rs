@@ -15,7 +15,7 @@ const MOST_QUESTIONS: usize = 20;
 
 /// The props of [`GradedQuestions`].
 #[derive(PartialEq, Properties)]
-pub struct GradedQuestionsProps {
+pub(crate) struct GradedQuestionsProps {
     pub fields: Fields,
     pub questions: Vec<GradedQuestion>,
     /// The question whose form is shown.
@@ -25,7 +25,7 @@ pub struct GradedQuestionsProps {
 
 /// The questions, and the button that adds one.
 #[component]
-pub fn GradedQuestions(props: &GradedQuestionsProps) -> Html {
+pub(crate) fn GradedQuestions(props: &GradedQuestionsProps) -> Html {
     let count = props.questions.len();
     let on_open = props.on_open.clone();
     let add = props.fields.focusing(".graded .is-open textarea").edit_callback(move |outline| {

@@ -35,7 +35,7 @@ pub(super) fn OfStep(OfStepProps { outline, run, index }: &OfStepProps) -> Html 
 }
 
 /// The warnings about all exercises of a lesson file, each after the line of its heading.
-pub fn of_lesson(study: &Study) -> Html {
+pub(crate) fn of_lesson(study: &Study) -> Html {
     let exercises = study.tasks.iter().filter(|task| task.kind == TaskKind::Exercise);
     let warnings = exercises.map(|task| {
         let step = task.number - 1;

@@ -14,7 +14,7 @@ const MOST_OPTIONS: usize = 8;
 type Locate = Rc<dyn Fn(&mut Outline) -> &mut Vec<Choice>>;
 
 /// The fields for the options of one question.
-pub struct OptionFields<'a> {
+pub(crate) struct OptionFields<'a> {
     pub fields: &'a Fields,
     /// The start of the IDs of the fields.
     pub id: &'a str,
@@ -25,7 +25,7 @@ pub struct OptionFields<'a> {
 }
 
 impl OptionFields<'_> {
-    pub fn html(&self) -> Html {
+    pub(crate) fn html(&self) -> Html {
         let legend = match self.is_single_choice {
             true => "Options: select the correct one",
             false => "Options: tick the correct ones",

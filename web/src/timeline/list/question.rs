@@ -20,7 +20,7 @@ const ROLES: [(Role, &str); 3] = [
 ];
 
 #[derive(PartialEq, Properties)]
-pub struct QuestionFormProps {
+pub(crate) struct QuestionFormProps {
     pub fields: Fields,
     pub outline: Rc<Outline>,
     pub run: SharedRun,
@@ -34,7 +34,7 @@ pub struct QuestionFormProps {
 type Change = Rc<dyn Fn(&mut Outline, &SharedRun, String)>;
 
 #[component]
-pub fn QuestionForm(props: &QuestionFormProps) -> Html {
+pub(crate) fn QuestionForm(props: &QuestionFormProps) -> Html {
     let QuestionFormProps { fields, outline, run, defect, automatic, .. } = props;
     let (index, item) = (props.index, &outline.items[props.index]);
     let question = &item.question;

@@ -10,7 +10,7 @@ const SLICE: usize = 2_000;
 /// Calls `advance` with a number of records after each render, and renders again while it returns
 /// true.
 #[hook]
-pub fn use_slices(advance: Box<dyn FnOnce(usize) -> bool>) {
+pub(crate) fn use_slices(advance: Box<dyn FnOnce(usize) -> bool>) {
     let render = use_force_update();
     use_effect(move || {
         let timer = Timeout::new(0, move || {

@@ -34,7 +34,7 @@ fn axis(view: &View, elapsed: Duration) -> u64 {
     shortest * elapsed.as_micros().div_ceil(shortest).next_power_of_two()
 }
 
-pub fn curve(view: &View, tellings: &[Telling], uninformed: usize) -> Html {
+pub(crate) fn curve(view: &View, tellings: &[Telling], uninformed: usize) -> Html {
     let Some(last) = tellings.last() else { return Html::default() };
     let waited = if uninformed > 0 { view.moment.time.since(last.at).as_micros() } else { 0 };
     let elapsed = Duration::micros(last.after.as_micros() + waited);

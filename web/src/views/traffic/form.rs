@@ -21,7 +21,7 @@ fn all_fields() -> impl Iterator<Item = (&'static str, &'static str, &'static st
 }
 
 #[derive(PartialEq, Properties)]
-pub struct FormProps {
+pub(crate) struct FormProps {
     /// The workload that the switch would start.
     pub next: Workload,
     pub running: Option<Workload>,
@@ -29,7 +29,7 @@ pub struct FormProps {
 
 /// The form for a workload.
 #[component]
-pub fn Form(FormProps { next, running }: &FormProps) -> Html {
+pub(crate) fn Form(FormProps { next, running }: &FormProps) -> Html {
     let dispatch = &use_dispatch();
     let stop = dispatch.callback::<MouseEvent>(Action::in_turn(Command::Workload(Workload::off())));
     // The text of the command has fields such as `clients=3`.

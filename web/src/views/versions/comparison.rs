@@ -1,7 +1,7 @@
 //! Two versions compared: vector clocks entry by entry, dotted versions by dot and context (4.4).
 
 use dynamo_core::Versioning;
-use dynamo_scene::history::Version;
+use dynamo_scene::inspect::history::Version;
 use dynamo_scene::replicas::{Clock, Dotted, Entry};
 use itertools::Itertools;
 use yew::prelude::*;
@@ -10,7 +10,7 @@ use super::graph::Graph;
 use crate::kit::tag;
 
 /// Two versions of a graph, in its notation.
-pub fn of_versions(graph: &Graph<'_>, versions: [&Version; 2]) -> Html {
+pub(crate) fn of_versions(graph: &Graph<'_>, versions: [&Version; 2]) -> Html {
     let [Some(a), Some(b)] = versions.map(|it| it.births.first()) else { return html! {} };
     if let Some(twins) = versions.iter().find_map(|it| with_same_dot(graph, it)) {
         let text =
@@ -85,7 +85,7 @@ fn verdict([a, b]: &[String; 2], [left, right]: &[Clock; 2], has_seen: [bool; 2]
 }
 
 /// The entries of two versions' clocks, and what follows from them.
-pub fn comparison(letters: &[String; 2], clocks: &[Clock; 2]) -> Html {
+pub(crate) fn comparison(letters: &[String; 2], clocks: &[Clock; 2]) -> Html {
     table(letters, clocks, [true; 2])
 }
 

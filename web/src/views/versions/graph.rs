@@ -3,12 +3,13 @@
 use dynamo_check::audit::Discard;
 use dynamo_core::{Key, Operation, RequestId, Versioning, Versions};
 use dynamo_scene::excerpt;
-use dynamo_scene::history::{Birth, History, Version};
+use dynamo_scene::inspect::history::{Birth, History, Version};
 use dynamo_scene::letters::{hue, is_own_label};
 use dynamo_scene::replicas::{Notation, merged};
 use dynamo_scene::words::Names;
 use dynamo_session::shown::written;
-use dynamo_sim::{Trace, TraceEvent, View, english};
+use dynamo_sim::trace::Trace;
+use dynamo_sim::{TraceEvent, View, english};
 use itertools::Itertools;
 use yew::prelude::*;
 
@@ -21,10 +22,10 @@ use crate::parts::Chip;
 const SHORT: usize = 40;
 
 /// The selected puts, and what selects or deselects one.
-pub type Selection<'a> = (&'a [RequestId], &'a Callback<RequestId>);
+pub(crate) type Selection<'a> = (&'a [RequestId], &'a Callback<RequestId>);
 
 /// The history of a key in one run.
-pub struct Graph<'a> {
+pub(crate) struct Graph<'a> {
     trace: &'a Trace,
     pub view: &'a View,
     pub history: History,
@@ -40,7 +41,7 @@ pub struct Graph<'a> {
 }
 
 impl<'a> Graph<'a> {
-    pub fn new(
+    pub(crate) fn new(
         trace: &'a Trace,
         view: &'a View,
         key: &Key,
@@ -67,18 +68,18 @@ impl<'a> Graph<'a> {
         }
     }
 
-    pub fn name(&self, it: &Version) -> String {
+    pub(crate) fn name(&self, it: &Version) -> String {
         Names::of(self.view).version(it.put, it.number)
     }
 
     /// Names in a sentence: `A, B and C`.
-    pub fn names(&self, versions: &[&Version]) -> String {
+    pub(crate) fn names(&self, versions: &[&Version]) -> String {
         let names = versions.iter().map(|it| self.name(it)).collect_vec();
         english::listed(&names)
     }
 
     /// How a version relates to the others, in clauses.
-    pub fn relations(&self, it: &Version) -> Vec<String> {
+    pub(crate) fn relations(&self, it: &Version) -> Vec<String> {
         let (bases, unseen): (Vec<_>, Vec<_>) =
             self.at(&it.newer_than).partition(|old| self.seen.has(it, old));
         let own = self.by_timestamp.iter().filter(|ranked| ranked.put == it.put);
@@ -97,21 +98,21 @@ impl<'a> Graph<'a> {
     }
 
     /// Whether a node stores it, and none stores a version that replaces it.
-    pub fn is_current(&self, it: &Version) -> bool {
+    pub(crate) fn is_current(&self, it: &Version) -> bool {
         self.latest.dot_of(it.put).is_some()
     }
 
-    pub fn chip(&self, it: &Version) -> Chip {
+    pub(crate) fn chip(&self, it: &Version) -> Chip {
         Chip { name: self.name(it), hue: Some(hue(it.number)), is_hollow: !self.is_current(it) }
     }
 
     /// The versions at these places of the history.
-    pub fn at<'s>(&'s self, places: &'s [usize]) -> impl Iterator<Item = &'s Version> {
+    pub(crate) fn at<'s>(&'s self, places: &'s [usize]) -> impl Iterator<Item = &'s Version> {
         places.iter().map(|at| &self.history.versions[*at])
     }
 
     /// A put that two coordinators stored has two clocks.
-    pub fn clocks(&self, it: &Version) -> Html {
+    pub(crate) fn clocks(&self, it: &Version) -> Html {
         if self.shows_contexts {
             let context = match self.names(&self.at(&it.newer_than).collect_vec()) {
                 names if names.is_empty() => "no context".into(),
@@ -128,7 +129,7 @@ impl<'a> Graph<'a> {
 
     /// The levels are rows of equally wide cells, so the lines need no measurements. The siblings in
     /// `merging` lead to a version that is not yet put.
-    pub fn draw(&self, selection: Option<Selection<'_>>, merging: &[RequestId]) -> Html {
+    pub(crate) fn draw(&self, selection: Option<Selection<'_>>, merging: &[RequestId]) -> Html {
         let merged =
             self.history.versions.iter().positions(|it| merging.contains(&it.put)).collect_vec();
         let mut parents =
@@ -158,7 +159,7 @@ impl<'a> Graph<'a> {
     }
 
     /// The values that a version's own must differ from.
-    pub fn values(&self, it: &Version) -> Vec<dynamo_core::Value> {
+    pub(crate) fn values(&self, it: &Version) -> Vec<dynamo_core::Value> {
         let put = self.view.requests.get(&it.put);
         put.map(|put| excerpt::values(self.view, &put.started.key)).unwrap_or_default()
     }
@@ -210,7 +211,7 @@ impl<'a> Graph<'a> {
     }
 
     /// Where the order of the versions differs from what their clients had seen.
-    pub fn notes(&self, discards: &[Discard]) -> Html {
+    pub(crate) fn notes(&self, discards: &[Discard]) -> Html {
         let name = |put: RequestId| {
             let version = self.history.versions.iter().find(|it| it.put == put);
             version.map_or_else(|| put.to_string(), |it| self.name(it))

@@ -2,7 +2,7 @@
 
 /// A place in a level.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Cell {
+pub(crate) struct Cell {
     /// The index of a version.
     pub version: usize,
     /// Whether only that version's line passes through, to a descendant further down.
@@ -12,7 +12,7 @@ pub struct Cell {
 }
 
 /// The levels, from the top. `parents` has the versions that each one replaced, which precede it.
-pub fn levels(parents: &[&[usize]]) -> Vec<Vec<Cell>> {
+pub(crate) fn levels(parents: &[&[usize]]) -> Vec<Vec<Cell>> {
     let mut depths: Vec<usize> = Vec::new();
     // The level of each version's lowest child.
     let mut reach = vec![0; parents.len()];

@@ -1,8 +1,8 @@
 //! The graph in words: why it shows dots, and all about a selected version.
 
 use dynamo_core::{Key, NodeId};
-use dynamo_scene::Pick;
-use dynamo_scene::history::Version;
+use dynamo_scene::inspect::history::Version;
+use dynamo_scene::pick::Pick;
 use dynamo_session::session::{Playback, Select};
 use itertools::Itertools;
 use yew::prelude::*;
@@ -15,7 +15,7 @@ use crate::state::store::Dispatch;
 use crate::words::inspect;
 
 /// Why the graph shows dots in place of vector clocks, if it does.
-pub fn notation(graph: &Graph<'_>) -> Html {
+pub(crate) fn notation(graph: &Graph<'_>) -> Html {
     let versions = &graph.history.versions;
     let misordered = graph
         .notation
@@ -32,7 +32,7 @@ pub fn notation(graph: &Graph<'_>) -> Html {
 }
 
 /// The versions that each client's next put would supersede.
-pub fn contexts(graph: &Graph<'_>, key: &Key) -> Html {
+pub(crate) fn contexts(graph: &Graph<'_>, key: &Key) -> Html {
     let rows = graph.view.clients.iter().filter_map(|(id, client)| {
         let held = client.held.get(key)?;
         let versions = graph.history.versions.iter().filter(|it| held.contains(&it.put));
@@ -48,7 +48,7 @@ pub fn contexts(graph: &Graph<'_>, key: &Key) -> Html {
 }
 
 /// A version in full: who wrote it and when, its relations, and who stores it.
-pub fn details(graph: &Graph<'_>, dispatch: &Dispatch, it: &Version) -> Html {
+pub(crate) fn details(graph: &Graph<'_>, dispatch: &Dispatch, it: &Version) -> Html {
     html! {
         <section class="version-details" aria-label={format!("Version {}", graph.name(it))}>
             <p>{ graph.chip(it).with_put(graph.view, it.put, &graph.values(it)) }{ graph.clocks(it) }</p>
@@ -68,7 +68,7 @@ pub fn details(graph: &Graph<'_>, dispatch: &Dispatch, it: &Version) -> Html {
 }
 
 /// Which nodes store a version.
-pub fn holders(graph: &Graph<'_>, it: &Version, node: &dyn Fn(NodeId) -> Html) -> Html {
+pub(crate) fn holders(graph: &Graph<'_>, it: &Version, node: &dyn Fn(NodeId) -> Html) -> Html {
     if it.holders.is_empty() {
         return "No longer stored on any node.".into();
     }

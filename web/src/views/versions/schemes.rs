@@ -2,13 +2,13 @@
 
 use dynamo_check::audit::Discard;
 use dynamo_core::{Key, Versioning};
-use dynamo_scene::history::History;
+use dynamo_scene::inspect::history::History;
 use dynamo_scene::replicas::Notation;
 use dynamo_session::selection::step_view::Scheme;
 use dynamo_session::shown::Shown;
 use dynamo_session::trace::shared::SharedRun;
-use dynamo_sim::trace::Ended;
-use dynamo_sim::{Moment, Trace, View};
+use dynamo_sim::trace::{Ended, Trace};
+use dynamo_sim::{Moment, View};
 use itertools::Itertools;
 
 use super::graph::Graph;
@@ -34,14 +34,14 @@ fn name(scheme: Scheme) -> String {
 }
 
 #[derive(PartialEq, Properties)]
-pub struct ChoiceProps {
+pub(crate) struct ChoiceProps {
     pub own: Scheme,
     pub other: Option<Scheme>,
     pub on_choose: Callback<Option<Scheme>>,
 }
 
 #[component]
-pub fn SchemeChoice(ChoiceProps { own, other, on_choose }: &ChoiceProps) -> Html {
+pub(crate) fn SchemeChoice(ChoiceProps { own, other, on_choose }: &ChoiceProps) -> Html {
     let whole = Versioning::ALL.map(|versions| Scheme { versions, entries: WHOLE });
     let truncated = [2, 1].map(|entries| Scheme { versions: Versioning::Clocks, entries });
     let mut all =
@@ -63,13 +63,13 @@ pub fn SchemeChoice(ChoiceProps { own, other, on_choose }: &ChoiceProps) -> Html
 }
 
 #[derive(PartialEq, Properties)]
-pub struct SchemesProps {
+pub(crate) struct SchemesProps {
     pub shown: Shown,
     pub other: Scheme,
 }
 
 #[component]
-pub fn Schemes(SchemesProps { shown, other }: &SchemesProps) -> Html {
+pub(crate) fn Schemes(SchemesProps { shown, other }: &SchemesProps) -> Html {
     // The shown run, the other scheme, and the run under it.
     let last = use_mut_ref(|| None::<(SharedRun, Scheme, SharedRun)>);
     let Some(key) = &shown.focus else { return html! {} };

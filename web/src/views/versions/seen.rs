@@ -1,20 +1,20 @@
 //! What the client of each version had seen. Only this is descent: a timestamp or a plain vector
 //! clock can order two versions whose clients knew nothing of each other.
 
-use dynamo_scene::history::{History, Version};
+use dynamo_scene::inspect::history::{History, Version};
 use dynamo_sim::View;
 use dynamo_sim::trace::Access;
 use itertools::Itertools;
 
 /// For each version of a history, in the order of storing, the earlier ones that it is based on.
-pub struct Seen {
+pub(crate) struct Seen {
     /// The number of the first version.
     first: usize,
     rows: Vec<Vec<bool>>,
 }
 
 impl Seen {
-    pub fn of(view: &View, history: &History) -> Self {
+    pub(crate) fn of(view: &View, history: &History) -> Self {
         let puts: Vec<_> =
             history.versions.iter().sorted_by_key(|it| it.number).map(|it| it.put).collect();
         let mut rows: Vec<Vec<bool>> = Vec::new();
@@ -34,12 +34,12 @@ impl Seen {
     }
 
     /// Whether the client of a version had read or written another one, or one that is based on it.
-    pub fn has(&self, new: &Version, old: &Version) -> bool {
+    pub(crate) fn has(&self, new: &Version, old: &Version) -> bool {
         self.rows[new.number - self.first][old.number - self.first]
     }
 
     /// The same versions in the order of storing, related by what their clients had seen.
-    pub fn relate(&self, versions: &[Version]) -> Vec<Version> {
+    pub(crate) fn relate(&self, versions: &[Version]) -> Vec<Version> {
         let all: Vec<&Version> = versions.iter().sorted_by_key(|it| it.number).collect();
         let relate = |own: &&Version| {
             let (mut newer_than, mut in_conflict) = (Vec::new(), Vec::new());

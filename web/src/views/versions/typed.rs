@@ -1,6 +1,7 @@
 //! Compares any two vector clocks that the user types.
 
-use dynamo_core::{Actor, NodeId};
+use dynamo_core::NodeId;
+use dynamo_core::clock::Actor;
 use dynamo_lessons::typed_clock;
 use dynamo_scene::replicas::{Clock, Entry};
 use itertools::Itertools;
@@ -53,7 +54,7 @@ fn reading(entries: &Entries) -> String {
 }
 
 #[derive(PartialEq, Properties)]
-pub struct TypedProps {
+pub(crate) struct TypedProps {
     /// What the fields contain at first.
     pub first: [String; 2],
     /// Whether the comparison would answer an open prediction.
@@ -61,7 +62,7 @@ pub struct TypedProps {
 }
 
 #[component]
-pub fn TypedClocks(TypedProps { first, is_withheld }: &TypedProps) -> Html {
+pub(crate) fn TypedClocks(TypedProps { first, is_withheld }: &TypedProps) -> Html {
     let texts = [use_state_eq(|| first[0].clone()), use_state_eq(|| first[1].clone())];
     let parsed =
         [0, 1].map(|at| (!texts[at].trim().is_empty()).then(|| read(&texts[at], &texts[1 - at])));

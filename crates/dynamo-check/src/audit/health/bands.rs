@@ -7,7 +7,8 @@ use dynamo_core::{Change, NodeId, Shared, Strategy};
 use dynamo_sim::links::Links;
 use dynamo_sim::machine::{MachineFault, MachineState};
 use dynamo_sim::script::Setting;
-use dynamo_sim::{Command, Record, Setup, Time, TraceEvent};
+use dynamo_sim::trace::Record;
+use dynamo_sim::{Command, Setup, Time, TraceEvent};
 
 use crate::memberships::Memberships;
 
@@ -47,16 +48,16 @@ pub(super) struct Bands {
 }
 
 impl Bands {
-    pub fn new(setup: &Setup) -> Self {
+    pub(crate) fn new(setup: &Setup) -> Self {
         let (setup, links) = (Shared::new(setup.clone()), Links::default());
         Bands { setup, all: Vec::new(), links, down: Set::new(), machines: Map::new() }
     }
 
-    pub fn all(&self) -> &[Band] {
+    pub(crate) fn all(&self) -> &[Band] {
         &self.all
     }
 
-    pub fn see(&mut self, record: &Record, memberships: &Memberships, has_new_ring: bool) {
+    pub(crate) fn see(&mut self, record: &Record, memberships: &Memberships, has_new_ring: bool) {
         let now = record.moment.time;
         match &record.event {
             TraceEvent::NodeCrashed { node } => {

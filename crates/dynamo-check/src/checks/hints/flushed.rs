@@ -2,7 +2,8 @@
 //! crash.
 
 use dynamo_core::collections::{Map, Set};
-use dynamo_core::{EngineKind, Key, Outcome, RequestId};
+use dynamo_core::storage::EngineKind;
+use dynamo_core::{Key, Outcome, RequestId};
 use dynamo_sim::TraceEvent;
 
 use crate::known::Known;

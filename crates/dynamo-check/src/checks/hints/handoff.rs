@@ -2,7 +2,8 @@
 
 use dynamo_core::collections::Map;
 use dynamo_core::{Config, Duration, Fact, Key, NodeId, Store, Timer};
-use dynamo_sim::{Command, EventId, Finding, Time, TraceEvent};
+use dynamo_sim::trace::EventId;
+use dynamo_sim::{Command, Finding, Time, TraceEvent};
 
 use crate::by_request::insert_all;
 use crate::causes::NOW;

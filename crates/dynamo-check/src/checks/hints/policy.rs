@@ -5,7 +5,8 @@
 use std::collections::VecDeque;
 
 use dynamo_core::collections::Map;
-use dynamo_core::{Duration, Endpoint, Fact, NodeId, RequestId, Store, Strictness, Subject};
+use dynamo_core::id::Subject;
+use dynamo_core::{Duration, Endpoint, Fact, NodeId, RequestId, Store, Strictness};
 use dynamo_sim::machine::MachineFault;
 use dynamo_sim::{Command, Finding, Time, TraceEvent};
 

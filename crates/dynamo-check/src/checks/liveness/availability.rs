@@ -8,15 +8,13 @@
 use std::collections::BTreeMap;
 
 use dynamo_core::collections::Map;
-use dynamo_core::node::get::{GetOutcome, GetReply};
-use dynamo_core::node::put::{PutOutcome, PutReply};
-use dynamo_core::{
-    ClientId, Duration, Endpoint, Fact, Message, MessageName, NodeId, NotFound, Refusal, RequestId,
-    Subject,
-};
+use dynamo_core::effect::Refusal;
+use dynamo_core::id::Subject;
+use dynamo_core::message::{GetOutcome, GetReply, MessageName, PutOutcome, PutReply};
+use dynamo_core::{ClientId, Duration, Endpoint, Fact, Message, NodeId, NotFound, RequestId};
 use dynamo_sim::script::ContextChoice;
-use dynamo_sim::trace::{Access, Ended, Started};
-use dynamo_sim::{Command, EventId, Finding, Setup, Time, TraceEvent};
+use dynamo_sim::trace::{Access, Ended, EventId, Started};
+use dynamo_sim::{Command, Finding, Setup, Time, TraceEvent};
 
 use super::route::{Route, Standby};
 use super::setbacks::{Common, Incident, Setback};

@@ -6,8 +6,7 @@
 
 use dynamo_core::collections::Set;
 use dynamo_core::{Endpoint, NodeId, Ring, Strictness, Zone};
-use dynamo_sim::EventId;
-use dynamo_sim::trace::{Access, Started};
+use dynamo_sim::trace::{Access, EventId, Started};
 
 use crate::known::Known;
 

@@ -2,7 +2,7 @@
 
 use dynamo_core::collections::Map;
 use dynamo_core::{Duration, Endpoint};
-use dynamo_sim::EventId;
+use dynamo_sim::trace::EventId;
 
 use crate::causes::Evidence;
 

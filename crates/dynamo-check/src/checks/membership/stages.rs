@@ -4,10 +4,10 @@
 
 use dynamo_core::Endpoint::Node;
 use dynamo_core::collections::{Map, Set};
-use dynamo_core::{
-    Fact, History, Key, Message, NodeId, Operation, Store, Subject, Task, TaskKind, Timer,
-};
-use dynamo_sim::{EventId, Finding, TraceEvent};
+use dynamo_core::id::{Subject, Task, TaskKind};
+use dynamo_core::{Fact, History, Key, Message, NodeId, Operation, Store, Timer};
+use dynamo_sim::trace::EventId;
+use dynamo_sim::{Finding, TraceEvent};
 
 use crate::check::property::Step;
 use crate::known::Known;

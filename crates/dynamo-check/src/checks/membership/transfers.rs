@@ -2,7 +2,8 @@
 //! displaces, or else from all old primaries that were not removed.
 
 use dynamo_core::collections::Set;
-use dynamo_core::{Fact, Key, Membership, NodeId, Ring, Shared, Stage, Stamp, Store};
+use dynamo_core::membership::{Membership, Stage, Stamp};
+use dynamo_core::{Fact, Key, NodeId, Ring, Shared, Store};
 use dynamo_sim::{Finding, TraceEvent};
 
 use crate::check::property::Step;

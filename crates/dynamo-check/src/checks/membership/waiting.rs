@@ -1,8 +1,11 @@
 //! What a pending membership change waits for, and whether it is overdue.
 
 use dynamo_core::collections::Set;
-use dynamo_core::{Detector, Duration, Membership, NodeId, Stamp};
-use dynamo_sim::{Finding, Status, Time, Wait};
+use dynamo_core::config::Detector;
+use dynamo_core::membership::{Membership, Stamp};
+use dynamo_core::{Duration, NodeId};
+use dynamo_sim::trace::Wait;
+use dynamo_sim::{Finding, Status, Time};
 
 use super::NAME;
 use crate::check::Named;

@@ -16,9 +16,10 @@
 //!   or declined. It returns its hints. No strict request uses one, and no read once R is met.
 
 use dynamo_core::collections::Set;
-use dynamo_core::{Endpoint, Fact, Message, NodeId, NotFound, Replica, Role, Strictness};
-use dynamo_sim::trace::{Access, Started};
-use dynamo_sim::{EventId, Finding, TraceEvent};
+use dynamo_core::ring::{Replica, Role};
+use dynamo_core::{Endpoint, Fact, Message, NodeId, NotFound, Strictness};
+use dynamo_sim::trace::{Access, EventId, Started};
+use dynamo_sim::{Finding, TraceEvent};
 
 use crate::check::property::Step;
 use crate::known::Known;

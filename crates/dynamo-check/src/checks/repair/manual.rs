@@ -3,8 +3,8 @@
 
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::{Fact, Key, NodeId, RequestId, Store, Versioning};
-use dynamo_sim::disk::DiskFault;
-use dynamo_sim::{EventId, Finding, TraceEvent};
+use dynamo_sim::trace::{DiskFault, EventId};
+use dynamo_sim::{Finding, TraceEvent};
 
 use crate::check::Named;
 use crate::check::property::Step;

@@ -3,9 +3,11 @@
 //!
 //! A put that gives way in any other case is *overruled*, and lost once no disk holds it.
 
+use dynamo_core::clock::Dot;
 use dynamo_core::collections::{Map, Set};
-use dynamo_core::{Dot, Key, NodeId, RequestId, Shared};
-use dynamo_sim::{EventId, Time};
+use dynamo_core::{Key, NodeId, RequestId, Shared};
+use dynamo_sim::Time;
+use dynamo_sim::trace::EventId;
 
 use super::{PutSet, Puts};
 

@@ -13,7 +13,7 @@ use crate::ring::{PreferenceList, Replica, Role};
 /// The replicas of a write by every ring. A node gets the write once, and its answer counts for
 /// every ring.
 #[derive(Clone, Debug)]
-pub struct Rounds {
+pub(crate) struct Rounds {
     demand: Demand,
     /// By the ring in effect.
     first: Round,
@@ -23,7 +23,7 @@ pub struct Rounds {
 impl Rounds {
     /// Chooses the replicas by every list. Fails if too few nodes seem up (P46). The first list is
     /// that of the ring in effect.
-    pub fn plan(
+    pub(crate) fn plan(
         first: PreferenceList,
         others: impl IntoIterator<Item = PreferenceList>,
         demand: Demand,
@@ -36,7 +36,7 @@ impl Rounds {
 
     /// Adds these lists, since another ring became known. Returns the replicas that do not have the
     /// write yet.
-    pub fn widen(
+    pub(crate) fn widen(
         &mut self,
         lists: Vec<PreferenceList>,
         seems_down: impl Fn(NodeId) -> bool,
@@ -63,7 +63,7 @@ impl Rounds {
     }
 
     /// What the write needs by every ring.
-    pub fn demand(&self) -> Demand {
+    pub(crate) fn demand(&self) -> Demand {
         self.demand
     }
 
@@ -89,12 +89,12 @@ impl Rounds {
     }
 
     /// The replicas that have got the write.
-    pub fn replicas(&self) -> impl Iterator<Item = Replica> {
+    pub(crate) fn replicas(&self) -> impl Iterator<Item = Replica> {
         self.each(Round::replicas)
     }
 
     /// The first of them on the clockwise walk whose answer counts.
-    pub fn first(&self) -> NodeId {
+    pub(crate) fn first(&self) -> NodeId {
         self.first.first()
     }
 
@@ -105,14 +105,14 @@ impl Rounds {
 
     /// The role of this node, if it has got the write. A node that is an owner by any ring stores
     /// the write as its own replica.
-    pub fn replica(&self, node: NodeId) -> Option<Replica> {
+    pub(crate) fn replica(&self, node: NodeId) -> Option<Replica> {
         let mut found = self.all().filter_map(|round| round.replica(node));
         let first = found.next()?;
         Some(found.find(|replica| replica.role == Role::Primary).unwrap_or(first))
     }
 
     /// The primaries by the ring in effect.
-    pub fn primaries(&self) -> &[NodeId] {
+    pub(crate) fn primaries(&self) -> &[NodeId] {
         self.first.primaries()
     }
 
@@ -121,7 +121,7 @@ impl Rounds {
     }
 
     /// Counts an answer for every ring.
-    pub fn answer(&mut self, node: NodeId) -> Answer {
+    pub(crate) fn answer(&mut self, node: NodeId) -> Answer {
         let mut counted = false;
         for round in self.all_mut() {
             counted |= round.answer(node) != Answer::Ignored;
@@ -130,18 +130,18 @@ impl Rounds {
     }
 
     /// The quorum is met when it is met by every ring.
-    pub fn standing(&self) -> Standing {
+    pub(crate) fn standing(&self) -> Standing {
         let is_met = self.all().all(|round| round.standing() == Standing::Met);
         if is_met { Standing::Met } else { Standing::Waiting }
     }
 
     /// The replicas that have not answered.
-    pub fn silent(&self) -> impl Iterator<Item = Replica> {
+    pub(crate) fn silent(&self) -> impl Iterator<Item = Replica> {
         self.each(Round::silent)
     }
 
     /// Notes that a node does not own the key. False if it has answered before.
-    pub fn decline(&mut self, node: NodeId) -> bool {
+    pub(crate) fn decline(&mut self, node: NodeId) -> bool {
         let mut is_new = false;
         for round in self.all_mut() {
             is_new |= round.decline(node).is_some();
@@ -151,7 +151,7 @@ impl Rounds {
 
     /// Chooses a fallback for a node by every ring that needs one. Returns the fallbacks that do
     /// not have the write yet.
-    pub fn substitute(
+    pub(crate) fn substitute(
         &mut self,
         silent: NodeId,
         seems_down: impl Fn(NodeId) -> bool,
@@ -177,18 +177,18 @@ impl Rounds {
     }
 
     /// The number of places that have answered, by the ring with the fewest.
-    pub fn answers(&self) -> u8 {
+    pub(crate) fn answers(&self) -> u8 {
         self.all().map(Round::answers).min().unwrap_or_default()
     }
 
     /// The unmet condition: the answers so far, and the answers needed.
-    pub fn shortfall(&self) -> (u8, u8) {
+    pub(crate) fn shortfall(&self) -> (u8, u8) {
         let open = self.all().find(|round| round.standing() != Standing::Met);
         open.unwrap_or(&self.first).shortfall()
     }
 
     /// The primaries, by any ring, for which no replica has answered.
-    pub fn open_places(&self) -> Vec<NodeId> {
+    pub(crate) fn open_places(&self) -> Vec<NodeId> {
         let mut open = self.first.open_places();
         for place in self.others.iter().flat_map(Round::open_places) {
             if !open.contains(&place) {

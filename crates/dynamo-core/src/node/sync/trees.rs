@@ -25,7 +25,7 @@ const SCANNED_AT_ONCE: u16 = 64;
 
 /// The trees of a node.
 #[derive(Clone, Debug, Default)]
-pub struct Trees {
+pub(crate) struct Trees {
     scope: Scope,
     /// The ring of the scope. It saves computing the ring's hash for every message.
     ring: Option<Shared<Ring>>,
@@ -59,12 +59,12 @@ impl Trees {
     }
 
     /// The tree of a partition, if it has keys.
-    pub fn of(&self, partition: Partition) -> Option<&Tree> {
+    pub(crate) fn of(&self, partition: Partition) -> Option<&Tree> {
         self.held.get(&partition).map(|held| &held.tree)
     }
 
     /// All replicas of the ranges in which this node has keys, in order. This node is one of them.
-    pub fn peers(&self) -> Set<NodeId> {
+    pub(crate) fn peers(&self) -> Set<NodeId> {
         self.held.values().flat_map(|held| held.primaries.iter().copied()).collect()
     }
 
@@ -74,7 +74,7 @@ impl Trees {
     }
 
     /// The roots of the trees whose ranges a peer replicates, too.
-    pub fn roots_shared_with(&self, peer: NodeId) -> Vec<(Partition, Hash)> {
+    pub(crate) fn roots_shared_with(&self, peer: NodeId) -> Vec<(Partition, Hash)> {
         let shared = self.held.iter().filter(|(_, held)| held.primaries.contains(&peer));
         shared.map(|(partition, held)| (*partition, held.tree.root())).collect()
     }

@@ -2,8 +2,9 @@
 
 use proptest::prelude::*;
 
+use crate::clock::CausalContext;
 use crate::storage::{Engine, EngineKind, Operation, Slot, Store};
-use crate::{Boot, CausalContext, ClientId, Key, LocalTime, NodeId, RequestId, Value, Versioning};
+use crate::{Boot, ClientId, Key, LocalTime, NodeId, RequestId, Value, Versioning};
 
 const NOW: LocalTime = LocalTime(0);
 

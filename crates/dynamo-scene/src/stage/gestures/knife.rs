@@ -1,8 +1,8 @@
 //! A line drawn across the ring by hand: it parts the nodes into the two groups on its sides.
 
 use dynamo_core::{ClientId, Endpoint, NodeId};
-use dynamo_sim::View;
-use dynamo_sim::script::{Command, Cut};
+use dynamo_sim::script::Cut;
+use dynamo_sim::{Command, View};
 
 use super::lasso::marks;
 use crate::layout::Size;

@@ -1,8 +1,8 @@
 //! A line drawn around some of those on the stage by hand: it cuts them off from the other nodes.
 
 use dynamo_core::Endpoint;
-use dynamo_sim::View;
-use dynamo_sim::script::{Command, Cut};
+use dynamo_sim::script::Cut;
+use dynamo_sim::{Command, View};
 
 use crate::layout::Size;
 use crate::layout::area::contains;

@@ -79,7 +79,7 @@ impl Form {
 
 impl Crowd {
     /// Adds a message at a place, with the number of the version that it carries.
-    pub fn add(&mut self, message: &Message, at: Point, version: Option<usize>) {
+    pub(crate) fn add(&mut self, message: &Message, at: Point, version: Option<usize>) {
         let form = match outline(message.kind(), at, 1.0) {
             _ if drawn_hint(message).is_some() => Form::Hint,
             Shape::Rectangle { .. } => Form::Square,
@@ -95,7 +95,7 @@ impl Crowd {
         d.push_str("h0");
     }
 
-    pub fn paint(self, items: &mut Vec<Item>) {
+    pub(crate) fn paint(self, items: &mut Vec<Item>) {
         for (look, d) in self.0 {
             let size = look.size();
             let hollow = [("rim", size), ("face", size - 2.0 * RIM)];

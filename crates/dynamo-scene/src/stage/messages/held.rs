@@ -2,8 +2,9 @@
 //! Among several, only the selected one has buttons, and each of the others is one label.
 
 use dynamo_core::{Endpoint, NodeId, Store};
+use dynamo_sim::trace::EventId;
 use dynamo_sim::view::Flight;
-use dynamo_sim::{EventId, View, hold};
+use dynamo_sim::{View, hold};
 
 use super::{chips, place, size_of};
 use crate::layout::area::Area;

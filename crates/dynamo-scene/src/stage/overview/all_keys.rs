@@ -2,7 +2,8 @@
 //! the writes in flight, and a legend.
 
 use dynamo_core::collections::Map;
-use dynamo_core::{Change, Endpoint, Message, NodeId, Ring, Store, Subject};
+use dynamo_core::id::Subject;
+use dynamo_core::{Change, Endpoint, Message, NodeId, Ring, Store};
 use dynamo_sim::english;
 use dynamo_sim::view::NodeView;
 
@@ -12,9 +13,9 @@ use super::look::{self, Look};
 use super::outage;
 use super::spokes::Spokes;
 use crate::layout::area::Area;
-use crate::node_class;
 use crate::overview::shares::{Shares, has_hashed_tokens, spread};
 use crate::overview::{Damage, Placement, Rebalance, Risk, State, share};
+use crate::palette::node_class;
 use crate::phrases::members;
 use crate::phrases::overview::unit;
 use crate::pick::Pick;

@@ -1,7 +1,7 @@
 //! Labelled arrows between the tiles of All keys and Gossip.
 
 use dynamo_core::NodeId;
-use dynamo_sim::EventId;
+use dynamo_sim::trace::EventId;
 
 use crate::layout::area::Area;
 use crate::layout::plan::Plan;
@@ -34,7 +34,7 @@ impl Arrow {
     }
 
     /// Draws the line, below the tiles.
-    pub fn paint(&self, scene: &Scene<'_>, items: &mut Vec<Item>) {
+    pub(crate) fn paint(&self, scene: &Scene<'_>, items: &mut Vec<Item>) {
         let (plan, picked) =
             (scene.plan, self.message.map_or("", |it| scene.mark(&Pick::Message(it))));
         let Some(way) = plan.way(self.from.into(), self.to.into()) else { return };
@@ -59,7 +59,7 @@ impl Arrow {
     }
 
     /// Draws the label on the line or beside it, if there is room.
-    pub fn paint_label(&self, plan: &Plan, room: &mut Room<'_>, items: &mut Vec<Item>) {
+    pub(crate) fn paint_label(&self, plan: &Plan, room: &mut Room<'_>, items: &mut Vec<Item>) {
         let Some(way) = plan.way(self.from.into(), self.to.into()) else { return };
         let tip = Area::new(way.at(self.lost_at.unwrap_or(1.0)), (18.0, 18.0));
         let size = |text: &str| (text_width(text, SMALLEST * 0.9) + 12.0, 20.0);

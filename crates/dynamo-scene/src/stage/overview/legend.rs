@@ -27,16 +27,16 @@ pub(in crate::stage) struct Line<'a> {
 }
 
 impl Line<'_> {
-    pub fn new(id: &'static str, class: &'static str, text: String) -> Self {
+    pub(crate) fn new(id: &'static str, class: &'static str, text: String) -> Self {
         Line { id, class, font: SMALLEST, is_bold: true, text, mark: None, key: None }
     }
 
     /// A line in regular type.
-    pub fn plain(id: &'static str, text: String) -> Self {
+    pub(crate) fn plain(id: &'static str, text: String) -> Self {
         Line { is_bold: false, ..Line::new(id, "note plain", text) }
     }
 
-    pub fn marked(self, look: Look) -> Self {
+    pub(crate) fn marked(self, look: Look) -> Self {
         Line { mark: Some(look), ..self }
     }
 

@@ -23,12 +23,12 @@ pub(in crate::stage) fn name(state: State) -> &'static str {
 }
 
 impl Look {
-    pub fn of(state: State) -> Self {
+    pub(crate) fn of(state: State) -> Self {
         Look { state, is_strong: false, is_down: false, risk: None, is_lane: false }
     }
 
     /// The end of the ID of all marks with this look.
-    pub fn id(self) -> String {
+    pub(crate) fn id(self) -> String {
         let id = format!("{}.{}", name(self.state), u8::from(self.is_strong));
         match self.risk {
             Some(risk) => {
@@ -38,7 +38,7 @@ impl Look {
         }
     }
 
-    pub fn class(self) -> String {
+    pub(crate) fn class(self) -> String {
         let mut class = String::from(if self.is_lane { "lane " } else { "bead " });
         class += if self.is_down { "down" } else { name(self.state) };
         class += if self.is_strong { " strong" } else { "" };
@@ -48,7 +48,7 @@ impl Look {
         class
     }
 
-    pub fn outline(self, at: Point, radius: f64) -> String {
+    pub(crate) fn outline(self, at: Point, radius: f64) -> String {
         match self.state {
             _ if self.is_down => {
                 let half = (radius * 0.62).clamp(1.6, 5.0);
@@ -65,13 +65,13 @@ impl Look {
     }
 
     /// The width of an arc in a lane. An ordinary one is narrow, because a pale one would lack contrast.
-    pub fn width(self, lane: f64) -> f64 {
+    pub(crate) fn width(self, lane: f64) -> f64 {
         let is_ordinary = matches!(self.state, State::Current | State::Updating | State::Awaited);
         if is_ordinary && !self.is_strong && self.risk.is_none() { lane * 0.4 } else { lane }
     }
 
     /// One such mark, for a legend.
-    pub fn sample(self, id: String, at: Point) -> Item {
+    pub(crate) fn sample(self, id: String, at: Point) -> Item {
         let shape = match self.is_lane {
             true => Shape::Dots { d: format!("M{}m-5.5 0h11", place(at)), size: self.width(7.0) },
             false => Shape::Path { d: self.outline(at, 4.5) },

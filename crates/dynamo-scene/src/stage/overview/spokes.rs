@@ -12,8 +12,8 @@ use super::look::{self, Look};
 use crate::layout::area::Area;
 use crate::layout::plan::Plan;
 use crate::layout::{angle_of, clockwise, spread_around, spread_between, turn};
-use crate::node_class;
 use crate::overview::{Dot, Outage, Placement, Risk, Spoke, State};
+use crate::palette::node_class;
 use crate::phrases::{isolated, listed, shortened};
 use crate::pick::Pick;
 use crate::shape::{Item, Point, Shape, place};
@@ -69,7 +69,7 @@ fn apart(ring: &Ring, spokes: &[Spoke], exact: &[f64], gap: f64) -> (Vec<f64>, b
 }
 
 impl<'a> Spokes<'a> {
-    pub fn of(scene: &Scene<'_>, placement: &'a Placement) -> Self {
+    pub(crate) fn of(scene: &Scene<'_>, placement: &'a Placement) -> Self {
         let (plan, spokes) = (scene.plan, &placement.inventory.spokes);
         let longest = spokes.iter().map(|it| it.dots.len()).max().unwrap_or(1) as f64;
         let (base, is_few) = (plan.band + plan.half + STALK, spokes.len() <= MOST_NAMED);
@@ -112,7 +112,7 @@ impl<'a> Spokes<'a> {
         plan.band + plan.half + STALK + self.pitch * (index as f64 + 0.5)
     }
 
-    pub fn are_ranges(&self) -> bool {
+    pub(crate) fn are_ranges(&self) -> bool {
         self.radius == 0.0
     }
 
@@ -194,7 +194,7 @@ impl<'a> Spokes<'a> {
         }
     }
 
-    pub fn paint(&self, scene: &Scene<'_>, items: &mut Vec<Item>) {
+    pub(crate) fn paint(&self, scene: &Scene<'_>, items: &mut Vec<Item>) {
         if let Some(outage) = &self.placement.outage {
             self.paint_risks(scene, outage, items);
         }
@@ -288,7 +288,7 @@ impl<'a> Spokes<'a> {
     }
 
     /// The room that the dots of named keys take, before any label is placed.
-    pub fn reserve(&self, plan: &Plan, room: &mut Room<'_>) {
+    pub(crate) fn reserve(&self, plan: &Plan, room: &mut Room<'_>) {
         for (spoke, angle) in self.all().filter(|_| self.has_names()) {
             for index in 0..spoke.dots.len() {
                 let at = plan.polar(angle, self.lane(plan, index));
@@ -298,7 +298,12 @@ impl<'a> Spokes<'a> {
     }
 
     /// Names the keys if they are few, and otherwise the one whose walk is shown.
-    pub fn paint_names(&self, scene: &Scene<'_>, room: &mut Room<'_>, items: &mut Vec<Item>) {
+    pub(crate) fn paint_names(
+        &self,
+        scene: &Scene<'_>,
+        room: &mut Room<'_>,
+        items: &mut Vec<Item>,
+    ) {
         let followed = scene.focus.filter(|_| scene.walk.is_some());
         let is_named = |spoke: &Spoke| self.has_names() || followed == Some(&spoke.key);
         for (spoke, angle) in self.all().filter(|(spoke, _)| is_named(spoke)) {
@@ -331,7 +336,7 @@ impl<'a> Spokes<'a> {
     }
 
     /// Draws what takes the clicks on a spoke. The keyboard stops at named keys.
-    pub fn paint_stops(&self, scene: &Scene<'_>, items: &mut Vec<Item>) {
+    pub(crate) fn paint_stops(&self, scene: &Scene<'_>, items: &mut Vec<Item>) {
         for (spoke, angle) in self.all().filter(|_| !self.are_ranges()) {
             let plan = scene.plan;
             let [from, to] =

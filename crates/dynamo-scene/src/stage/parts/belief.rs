@@ -90,7 +90,7 @@ pub fn differences(view: &View, eyes: NodeId, focus: Option<&Key>) -> Vec<Differ
 }
 
 /// The world as a node believes it to be.
-pub fn believed(view: &View, eyes: NodeId) -> View {
+pub(crate) fn believed(view: &View, eyes: NodeId) -> View {
     let Some(own) = view.nodes.get(&eyes) else { return view.clone() };
     let known = view.membership(eyes).clone();
     let alive = own.process.or_else(|| view.nodes.values().find_map(|node| node.process));

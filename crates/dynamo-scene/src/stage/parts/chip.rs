@@ -72,7 +72,7 @@ pub(in crate::stage) struct Chip {
 
 impl Chip {
     /// A chip that is no version.
-    pub fn plain(name: String) -> Self {
+    pub(crate) fn plain(name: String) -> Self {
         Chip {
             name,
             hue: "plain",
@@ -86,7 +86,7 @@ impl Chip {
         }
     }
 
-    pub fn class(&self, part: &str) -> String {
+    pub(crate) fn class(&self, part: &str) -> String {
         let flag = |is: bool, class| if is { class } else { "" };
         format!(
             "{part} {}{}{}{}",
@@ -97,21 +97,21 @@ impl Chip {
         )
     }
 
-    pub fn put(&self) -> Option<RequestId> {
+    pub(crate) fn put(&self) -> Option<RequestId> {
         self.source.as_ref().map(|source| source.put)
     }
 
-    pub fn is_tombstone(&self) -> bool {
+    pub(crate) fn is_tombstone(&self) -> bool {
         self.source.as_ref().is_some_and(|source| source.value.is_none())
     }
 
     /// Takes the text of its version.
-    pub fn choose(&mut self, texts: &Texts) {
+    pub(crate) fn choose(&mut self, texts: &Texts) {
         let own = texts.iter().find(|(put, _)| Some(*put) == self.put());
         self.chosen = Some(own.map(|(_, text)| text.clone()).unwrap_or_default());
     }
 
-    pub fn text(&self) -> &str {
+    pub(crate) fn text(&self) -> &str {
         self.chosen.as_deref().unwrap_or(&self.longest)
     }
 
@@ -135,13 +135,13 @@ impl Chip {
     }
 
     /// The width that shows its text on one line.
-    pub fn width(&self, font: f64) -> f64 {
+    pub(crate) fn width(&self, font: f64) -> f64 {
         let font = self.font(font);
         self.indent(font) + text_width(self.text(), font * REGULAR) + self.tag_width() + PAD
     }
 
     /// The width without its value.
-    pub fn short_width(&self) -> f64 {
+    pub(crate) fn short_width(&self) -> f64 {
         let width = text_width(&self.name, SMALLEST);
         self.padding.map_or((width + 4.0).max(20.0), |it| width + it)
     }
@@ -159,13 +159,13 @@ impl Chip {
     }
 
     /// The lines of a text between its name and its tag, if they fit.
-    pub fn lines<'a>(&self, text: &'a str, space: Space) -> Option<Vec<&'a str>> {
+    pub(crate) fn lines<'a>(&self, text: &'a str, space: Space) -> Option<Vec<&'a str>> {
         let room = space.width - self.indent(SMALLEST) - self.tag_width() - 2.0;
         broken(text, SMALLEST * REGULAR, room.max(0.0), space.lines)
     }
 
     /// How many lines of a space it uses. None if its chosen text does not fit.
-    pub fn line_count(&self, space: Space) -> Option<usize> {
+    pub(crate) fn line_count(&self, space: Space) -> Option<usize> {
         let whole = self.lines(self.text(), space).map(|lines| lines.len());
         if whole.is_some() || self.chosen.is_some() {
             return whole;
@@ -178,7 +178,7 @@ impl Chip {
     }
 
     /// The plate, the name, the text and the tag.
-    pub fn items(&self, id: &str, area: Area, font: f64) -> Vec<Item> {
+    pub(crate) fn items(&self, id: &str, area: Area, font: f64) -> Vec<Item> {
         let most = (2..=4).rfind(|lines| height(*lines) <= area.height).unwrap_or(1);
         let is_tight = most > 1 || self.width(font) > area.width + 4.0;
         let font = if is_tight { SMALLEST } else { self.font(font) };
@@ -204,7 +204,7 @@ impl Chip {
     }
 
     /// The plate and the name.
-    pub fn short_items(&self, id: &str, area: Area) -> [Item; 2] {
+    pub(crate) fn short_items(&self, id: &str, area: Area) -> [Item; 2] {
         let name = centred(area.at, self.name.clone(), SMALLEST);
         [self.plate(id, area), Item::new(format!("{id}.letter"), self.class("chip-letter"), name)]
     }

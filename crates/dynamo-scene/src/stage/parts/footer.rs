@@ -31,7 +31,7 @@ impl Tally {
     }
 
     /// Marks a tile that has no room for the row.
-    pub fn outline(&self, tile: Area, corner: f64) -> Item {
+    pub(crate) fn outline(&self, tile: Area, corner: f64) -> Item {
         self.plate(" outline", tile.shape(corner))
     }
 
@@ -68,7 +68,7 @@ impl Tally {
 
 impl Footer {
     /// Draws it in a row whose content keeps a distance from both ends.
-    pub fn paint(&self, row: Area, pad: f64, detail: Detail, items: &mut Vec<Item>) {
+    pub(crate) fn paint(&self, row: Area, pad: f64, detail: Detail, items: &mut Vec<Item>) {
         let inner = Area::new(row.at, (row.width - 2.0 * pad, row.height));
         match self {
             Footer::Quorum(tally) => tally.paint(row, inner, detail.corner(), items),

@@ -1,6 +1,7 @@
 //! The nodes that the clockwise walk from the focused key meets: its preference list (4.3, 4.6).
 
-use dynamo_core::{Key, NodeId, Position, PreferenceList};
+use dynamo_core::ring::{Position, PreferenceList};
+use dynamo_core::{Key, NodeId};
 use dynamo_sim::View;
 use dynamo_sim::view::RequestView;
 
@@ -39,7 +40,12 @@ pub(in crate::stage) struct Walk {
 }
 
 impl Walk {
-    pub fn of(view: &View, key: &Key, request: Option<&RequestView>, is_selected: bool) -> Self {
+    pub(crate) fn of(
+        view: &View,
+        key: &Key,
+        request: Option<&RequestView>,
+        is_selected: bool,
+    ) -> Self {
         let (ring, position) = (&view.ring, view.ring.position(key));
         let list = ring.preference(key, view.founding.n());
         let n = list.primaries().len();
@@ -68,11 +74,11 @@ impl Walk {
     }
 
     /// The rank of a primary, from 1.
-    pub fn rank(&self, node: NodeId) -> Option<usize> {
+    pub(crate) fn rank(&self, node: NodeId) -> Option<usize> {
         self.list.primaries().iter().position(|it| *it == node).map(|index| index + 1)
     }
 
-    pub fn step(&self, node: NodeId) -> Option<&Step> {
+    pub(crate) fn step(&self, node: NodeId) -> Option<&Step> {
         self.steps.iter().find(|step| step.node == node)
     }
 }

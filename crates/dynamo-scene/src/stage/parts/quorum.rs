@@ -5,11 +5,12 @@ mod row;
 
 use std::fmt::Display;
 
-use dynamo_core::{Endpoint, NodeId, Refusal, RequestId, Strictness};
+use dynamo_core::effect::Refusal;
+use dynamo_core::{Endpoint, NodeId, RequestId, Strictness};
+use dynamo_sim::View;
 use dynamo_sim::account::{Account, End};
-use dynamo_sim::trace::{Access, Ended};
+use dynamo_sim::trace::{Access, Ended, Trace};
 use dynamo_sim::view::RequestView;
-use dynamo_sim::{Trace, View};
 
 use super::trail::Trail;
 use crate::phrases::listed;
@@ -40,7 +41,7 @@ pub(in crate::stage) struct Quorum {
 
 impl Quorum {
     /// None until the request has reached a coordinator.
-    pub fn of(view: &View, trail: &Trail) -> Option<Self> {
+    pub(crate) fn of(view: &View, trail: &Trail) -> Option<Self> {
         let request = view.requests.get(&trail.request?)?;
         let started = &request.started;
         let node = request.coordinator.or(started.via);
@@ -63,7 +64,7 @@ impl Quorum {
     }
 
     /// A sentence such as `W = 2: n1 and n4 ✓`.
-    pub fn words(&self) -> String {
+    pub(crate) fn words(&self) -> String {
         let voters = || if self.voters.is_empty() { "nobody".into() } else { listed(&self.voters) };
         let end = match self.state {
             Progress::Met => " ✓",

@@ -34,31 +34,31 @@ pub(in crate::stage) struct Room<'a> {
 }
 
 impl<'a> Room<'a> {
-    pub fn new(plan: &'a Plan, areas: Vec<Area>) -> Self {
+    pub(crate) fn new(plan: &'a Plan, areas: Vec<Area>) -> Self {
         Room::with(plan, Taken { areas, lines: Vec::new() })
     }
 
-    pub fn with(plan: &'a Plan, taken: Taken) -> Self {
+    pub(crate) fn with(plan: &'a Plan, taken: Taken) -> Self {
         Room { plan, taken }
     }
 
-    pub fn into_taken(self) -> Taken {
+    pub(crate) fn into_taken(self) -> Taken {
         self.taken
     }
 
     /// Reserves every way that has been drawn.
-    pub fn reserve_ways(&mut self) {
+    pub(crate) fn reserve_ways(&mut self) {
         let points = |way: Way| std::array::from_fn(|step| way.at(step as f64 / 12.0));
         self.taken.lines =
             self.plan.ways().into_iter().map(|(ends, it)| (ends, points(it))).collect();
     }
 
-    pub fn is_free(&self, area: &Area) -> bool {
+    pub(crate) fn is_free(&self, area: &Area) -> bool {
         self.is_apart(area, CLEAR, OFF_LINE, &[])
     }
 
     /// The same for a message, which may cover the ways between its sender and its receiver.
-    pub fn is_free_between(&self, area: &Area, ends: [Endpoint; 2]) -> bool {
+    pub(crate) fn is_free_between(&self, area: &Area, ends: [Endpoint; 2]) -> bool {
         self.is_apart(area, 0.5, OFF_LINE, &ends)
     }
 
@@ -71,12 +71,12 @@ impl<'a> Room<'a> {
     }
 
     /// The nearest free place for a message that has no room on its way, in sight of a point on it.
-    pub fn near(&self, at: Point, size: (f64, f64), ends: [Endpoint; 2]) -> Option<Area> {
+    pub(crate) fn near(&self, at: Point, size: (f64, f64), ends: [Endpoint; 2]) -> Option<Area> {
         nearby(at, size).find(|area| self.is_free_between(area, ends) && self.is_seen(at, area))
     }
 
     /// Takes the nearest place for a text that a short line can connect with a point.
-    pub fn take_in_sight(&mut self, at: Point, size: (f64, f64)) -> Option<Area> {
+    pub(crate) fn take_in_sight(&mut self, at: Point, size: (f64, f64)) -> Option<Area> {
         let places = nearby(at, size).take(144).filter(|area| self.is_seen(at, area));
         self.take_clear(places.collect::<Vec<_>>())
     }
@@ -88,7 +88,12 @@ impl<'a> Room<'a> {
 
     /// The first free place for the name of a way: beside one of these parts of it, and farther
     /// from the ways of other nodes.
-    pub fn beside_way(&self, ends: [Endpoint; 2], parts: &[f64], size: (f64, f64)) -> Option<Area> {
+    pub(crate) fn beside_way(
+        &self,
+        ends: [Endpoint; 2],
+        parts: &[f64],
+        size: (f64, f64),
+    ) -> Option<Area> {
         let way = self.plan.way(ends[0], ends[1])?;
         for side in [0, 1] {
             for (index, gap) in (0..2 * parts.len()).map(|it| (it / 2, [1.0, 7.0][it % 2])) {
@@ -102,13 +107,13 @@ impl<'a> Room<'a> {
     }
 
     /// Whether an area is free, and leaves the boundaries of a partition visible.
-    pub fn is_open(&self, area: &Area) -> bool {
+    pub(crate) fn is_open(&self, area: &Area) -> bool {
         let is_crossed = |it: &Region| area.grown(3.0).is_crossed_by(&it.boundary);
         self.is_free(area) && !self.plan.regions.iter().any(is_crossed)
     }
 
     /// Reserves a rank, a token or the number of a token.
-    pub fn reserve_mark(&mut self, item: &Item) {
+    pub(crate) fn reserve_mark(&mut self, item: &Item) {
         match &item.shape {
             Shape::Circle { at, radius } => {
                 self.reserve(Area::new(*at, (1.7 * radius, 1.7 * radius)))
@@ -120,12 +125,12 @@ impl<'a> Room<'a> {
         }
     }
 
-    pub fn reserve(&mut self, area: Area) {
+    pub(crate) fn reserve(&mut self, area: Area) {
         self.taken.areas.push(area);
     }
 
     /// Takes the first place that is free.
-    pub fn take(&mut self, places: impl IntoIterator<Item = Area>) -> Option<Area> {
+    pub(crate) fn take(&mut self, places: impl IntoIterator<Item = Area>) -> Option<Area> {
         self.take_first(&mut places.into_iter(), &|_| true)
     }
 
@@ -141,7 +146,7 @@ impl<'a> Room<'a> {
     }
 
     /// The same for bare text, which must not lie on the ring or on a boundary either.
-    pub fn take_clear(&mut self, places: impl IntoIterator<Item = Area>) -> Option<Area> {
+    pub(crate) fn take_clear(&mut self, places: impl IntoIterator<Item = Area>) -> Option<Area> {
         self.take_off_ring(&mut places.into_iter())
     }
 

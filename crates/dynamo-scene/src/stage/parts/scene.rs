@@ -3,11 +3,9 @@
 use std::cell::{OnceCell, RefCell};
 
 use dynamo_check::audit::Discard;
-use dynamo_core::node::get::GetOutcome;
-use dynamo_core::{
-    Duration, Key, Message, MessageName, NodeId, RequestId, Shared, Subject, TaskKind, Value,
-    Versions,
-};
+use dynamo_core::id::{Subject, TaskKind};
+use dynamo_core::message::{GetOutcome, MessageName};
+use dynamo_core::{Duration, Key, Message, NodeId, RequestId, Shared, Value, Versions};
 use dynamo_sim::trace::Access;
 use dynamo_sim::{Time, View};
 
@@ -87,7 +85,7 @@ pub(in crate::stage) struct Scene<'a> {
 }
 
 impl<'a> Scene<'a> {
-    pub fn of(
+    pub(crate) fn of(
         view: &'a View,
         plan: &'a Plan,
         eyes: Option<NodeId>,
@@ -132,12 +130,12 @@ impl<'a> Scene<'a> {
     }
 
     /// Whether the picture is about the quorums of a get and a put, and not about messages.
-    pub fn compares_quorums(&self) -> bool {
+    pub(crate) fn compares_quorums(&self) -> bool {
         self.quorums.is_some_and(|it| it.write.is_some() && it.read.is_some())
     }
 
     /// The chip of a put of the focused key. It has its name and colour before a disk stores it.
-    pub fn chip(&self, put: RequestId, value: Option<&Value>) -> Chip {
+    pub(crate) fn chip(&self, put: RequestId, value: Option<&Value>) -> Chip {
         let mut chips = self.chips.borrow_mut();
         let is_same =
             |chip: &Chip| chip.put() == Some(put) && chip.is_tombstone() == value.is_none();
@@ -153,7 +151,7 @@ impl<'a> Scene<'a> {
     }
 
     /// As much of a version's value as fits.
-    pub fn excerpt(&self, source: &Source, fits: &dyn Fn(&str) -> bool) -> String {
+    pub(crate) fn excerpt(&self, source: &Source, fits: &dyn Fn(&str) -> bool) -> String {
         let label = Names::of(self.view).label(source.put).unwrap_or_default();
         match (&source.value, &source.fields) {
             (Some(value), _) if is_own_label(label, value.as_str()) => String::new(),
@@ -187,14 +185,17 @@ impl<'a> Scene<'a> {
     }
 
     /// The chips of some versions, oldest first. A put that two coordinators stored is one version.
-    pub fn chips<'v>(&self, siblings: impl Iterator<Item = &'v dynamo_core::Sibling>) -> Vec<Chip> {
+    pub(crate) fn chips<'v>(
+        &self,
+        siblings: impl Iterator<Item = &'v dynamo_core::Sibling>,
+    ) -> Vec<Chip> {
         let numbered = siblings.map(|it| ((self.letters.index(it.request), it.request), it));
         let ordered = dynamo_core::collections::map(numbered);
         ordered.values().map(|it| self.chip(it.request, it.value.as_ref())).collect()
     }
 
     /// The versions of the focused key that a message carries.
-    pub fn carried(&self, message: &Message) -> Vec<Chip> {
+    pub(crate) fn carried(&self, message: &Message) -> Vec<Chip> {
         let of = |versions: &Versions| self.chips(versions.siblings().map(|(_, it)| it));
         match message {
             _ if self.focus.is_none() || message.key() != self.focus => Vec::new(),
@@ -211,23 +212,23 @@ impl<'a> Scene<'a> {
     }
 
     /// The names of some versions in a row: `A B`.
-    pub fn spelled(&self, numbers: &[usize]) -> String {
+    pub(crate) fn spelled(&self, numbers: &[usize]) -> String {
         Names::of(self.view).versions(&self.letters, numbers).join(" ")
     }
 
     /// A message in a few words.
-    pub fn title(&self, name: &MessageName, message: &Message, is_copy: bool) -> String {
+    pub(crate) fn title(&self, name: &MessageName, message: &Message, is_copy: bool) -> String {
         message_title(name, message, is_copy, &self.letters, Names::of(self.view))
     }
 
     /// Whether a message belongs to a client's get.
-    pub fn is_of_get(&self, name: &MessageName) -> bool {
+    pub(crate) fn is_of_get(&self, name: &MessageName) -> bool {
         let Subject::Request(id) = &name.subject else { return false };
         self.view.requests.get(id).is_some_and(|it| matches!(it.started.access, Access::Get { .. }))
     }
 
     /// The mechanism that sends a write, unless that is a client's put.
-    pub fn mechanism(&self, name: &MessageName, message: &Message) -> Option<&'static str> {
+    pub(crate) fn mechanism(&self, name: &MessageName, message: &Message) -> Option<&'static str> {
         Some(match &message.as_write()?.subject {
             Subject::Task(task) => match task.kind {
                 TaskKind::Handoff { .. } => "hinted handoff",
@@ -239,7 +240,7 @@ impl<'a> Scene<'a> {
     }
 
     /// The running nodes that suspect a node.
-    pub fn suspecting(&self, node: NodeId) -> Vec<NodeId> {
+    pub(crate) fn suspecting(&self, node: NodeId) -> Vec<NodeId> {
         let all = self.view.nodes.iter();
         all.filter(|(_, it)| it.is_up() && it.suspects.contains_key(&node))
             .map(|it| *it.0)
@@ -247,44 +248,44 @@ impl<'a> Scene<'a> {
     }
 
     /// Whether what a node holds can be seen.
-    pub fn sees_into(&self, node: NodeId) -> bool {
+    pub(crate) fn sees_into(&self, node: NodeId) -> bool {
         self.eyes.is_none_or(|eyes| eyes == node)
     }
 
     /// The rank of a primary of the focused key, from 1.
-    pub fn rank(&self, node: NodeId) -> Option<usize> {
+    pub(crate) fn rank(&self, node: NodeId) -> Option<usize> {
         self.walk.as_ref()?.rank(node)
     }
 
     /// The status of a node's replica of the focused key, once any node stores that key.
-    pub fn status(&self, node: NodeId) -> Option<Status> {
+    pub(crate) fn status(&self, node: NodeId) -> Option<Status> {
         let key = self.focus.filter(|_| self.sees_into(node) && !self.latest.is_empty())?;
         Some(replicas::status(self.view.nodes.get(&node)?, key, &self.latest))
     }
 
     /// Display names as part of a sentence.
-    pub fn names(&self, nodes: &[NodeId]) -> String {
+    pub(crate) fn names(&self, nodes: &[NodeId]) -> String {
         listed(&nodes.iter().map(|node| self.view.name(*node)).collect::<Vec<_>>())
     }
 
     /// What was wrong with the result of a request.
-    pub fn flag(&self, request: RequestId) -> Option<&'a str> {
+    pub(crate) fn flag(&self, request: RequestId) -> Option<&'a str> {
         self.flags.iter().find(|(it, _)| *it == request).map(|(_, text)| text.as_str())
     }
 
-    pub fn is_picked(&self, pick: &Pick) -> bool {
+    pub(crate) fn is_picked(&self, pick: &Pick) -> bool {
         self.pick == Some(pick)
     }
 
     /// How much of something has faded that began at a time and is gone after a while, in percent;
     /// none if all. By steps that nobody sees, so that it need not be drawn anew with every frame.
-    pub fn faded(&self, since: Time, length: Duration) -> Option<u8> {
+    pub(crate) fn faded(&self, since: Time, length: Duration) -> Option<u8> {
         let (age, length) = (self.view.moment.time.since(since).as_micros(), length.as_micros());
         (age < length).then(|| (age * FADES / length * (100 / FADES)) as u8)
     }
 
     /// The class that marks what is picked.
-    pub fn mark(&self, pick: &Pick) -> &'static str {
+    pub(crate) fn mark(&self, pick: &Pick) -> &'static str {
         if self.is_picked(pick) { " picked" } else { "" }
     }
 }

@@ -3,13 +3,13 @@
 //! It stays in the picture until the next thing happens: another request, a fault, a change of the
 //! network or the membership, or a repair of the key, which leaves its own messages.
 
-use dynamo_core::{
-    Endpoint, Fact, Key, Message, MessageName, NodeId, Outcome, RequestId, Shared, Subject,
-};
+use dynamo_core::id::Subject;
+use dynamo_core::message::MessageName;
+use dynamo_core::{Endpoint, Fact, Key, Message, NodeId, Outcome, RequestId, Shared};
 use dynamo_sim::account::Account;
-use dynamo_sim::trace::{DiskFault, Loss, TraceEvent};
+use dynamo_sim::trace::{DiskFault, EventId, Loss, Trace};
 use dynamo_sim::view::RequestView;
-use dynamo_sim::{Command, EventId, Trace, View};
+use dynamo_sim::{Command, TraceEvent, View};
 
 use crate::overview::{is_transfer, transfer_behind};
 use crate::pick::Pick;
@@ -99,7 +99,6 @@ impl Trail {
     }
 
     /// Whether the picture of a view has the lines of this request.
-    #[doc(hidden)]
     pub fn shows(&self, view: &View, request: RequestId) -> bool {
         self.request == Some(request) && !self.is_overtaken(view)
     }

@@ -1,7 +1,8 @@
 //! Keys at their positions on the ring: the focused one with a marker and a label, the others as
 //! dots (4.2).
 
-use dynamo_core::{Key, Position};
+use dynamo_core::Key;
+use dynamo_core::ring::Position;
 use dynamo_sim::View;
 
 use super::tokens;

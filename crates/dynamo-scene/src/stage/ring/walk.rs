@@ -1,7 +1,7 @@
 //! The line of the walk from the focused key. It is solid up to the last primary and dotted from
 //! there to the fallbacks (4.3, 4.6).
 
-use dynamo_core::Position;
+use dynamo_core::ring::Position;
 
 use super::{MOST_ITEMS, extent, has_free_tokens};
 use crate::layout::plan::Form;

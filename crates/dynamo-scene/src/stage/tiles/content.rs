@@ -27,7 +27,7 @@ pub(in crate::stage) enum Style {
 }
 
 impl Style {
-    pub fn class(self) -> &'static str {
+    pub(crate) fn class(self) -> &'static str {
         match self {
             Style::Role => "role",
             Style::Remark => "remark",
@@ -58,39 +58,39 @@ pub(in crate::stage) struct Note {
 }
 
 impl Note {
-    pub fn new(name: impl Into<String>, style: Style, text: impl Into<String>) -> Self {
+    pub(crate) fn new(name: impl Into<String>, style: Style, text: impl Into<String>) -> Self {
         let texts = Vec::from([text.into()]);
         Note { name: name.into(), style, texts, title: None, is_essential: true }
     }
 
-    pub fn or(mut self, shorter: impl Into<String>) -> Self {
+    pub(crate) fn or(mut self, shorter: impl Into<String>) -> Self {
         self.texts.push(shorter.into());
         self
     }
 
-    pub fn titled(self, title: String) -> Self {
+    pub(crate) fn titled(self, title: String) -> Self {
         Note { title: Some(title), ..self }
     }
 
-    pub fn optional(self) -> Self {
+    pub(crate) fn optional(self) -> Self {
         Note { is_essential: false, ..self }
     }
 
-    pub fn font(&self) -> f64 {
+    pub(crate) fn font(&self) -> f64 {
         let is_regular = matches!(self.style, Style::Role | Style::Remark | Style::Clock);
         SMALLEST * if is_regular { REGULAR } else { 1.0 }
     }
 
-    pub fn within(&self, width: f64) -> Option<&String> {
+    pub(crate) fn within(&self, width: f64) -> Option<&String> {
         self.texts.iter().find(|it| text_width(it, self.font()) <= width)
     }
 
-    pub fn item(&self, id: &str, at: Point, text: String) -> Item {
+    pub(crate) fn item(&self, id: &str, at: Point, text: String) -> Item {
         let (id, class) = (format!("{id}.{}", self.name), format!("detail {}", self.style.class()));
         Item { title: self.title.clone(), ..Item::new(id, class, starting(at, text, SMALLEST)) }
     }
 
-    pub fn line(&self, id: &str, at: Point, width: f64) -> Item {
+    pub(crate) fn line(&self, id: &str, at: Point, width: f64) -> Item {
         let last = || fitted(self.texts.last().map_or("", |it| it), self.font(), width);
         self.item(id, at, self.within(width).cloned().unwrap_or_else(last))
     }
@@ -141,7 +141,7 @@ pub(in crate::stage) struct Content {
 }
 
 impl Content {
-    pub fn new(id: String, pick: Pick, name: String) -> Self {
+    pub(crate) fn new(id: String, pick: Pick, name: String) -> Self {
         Content {
             id,
             pick,
@@ -161,7 +161,7 @@ impl Content {
         }
     }
 
-    pub fn is_client(&self) -> bool {
+    pub(crate) fn is_client(&self) -> bool {
         matches!(self.pick, Pick::Client(_))
     }
 }

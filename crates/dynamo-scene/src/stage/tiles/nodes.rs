@@ -4,16 +4,19 @@
 use std::fmt::Display;
 
 use dynamo_core::collections::{Map, Set, map};
-use dynamo_core::{Endpoint, EngineKind, Key, Message, NodeId, Slot, Store, Versioning};
+use dynamo_core::storage::EngineKind;
+use dynamo_core::{Endpoint, Key, Message, NodeId, Slot, Store, Versioning};
 use dynamo_sim::english;
 use dynamo_sim::view::NodeView;
 
 use super::conditions::{missing_sibling, word};
 use super::content::{Content, Group, Note, State, Style};
 use crate::layout::plan::Form;
+use crate::palette::node_class;
 use crate::phrases::machines::SignKind;
 use crate::phrases::{Names, machines, members, shortened};
 use crate::pick::Pick;
+use crate::replicas;
 use crate::replicas::NOT_REPLICA;
 use crate::stage::parts::belief::said;
 use crate::stage::parts::preference::Choice;
@@ -21,7 +24,6 @@ use crate::stage::parts::scene::Scene;
 use crate::stage::parts::trail::{Hop, Trail};
 use crate::stage::ring;
 use crate::stage::ring::walk::SKIPPED_ZONE;
-use crate::{node_class, replicas};
 
 /// The contents of all nodes, given the one that coordinates the shown request.
 pub(in crate::stage) fn contents(

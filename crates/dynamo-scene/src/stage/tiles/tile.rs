@@ -57,7 +57,7 @@ pub(in crate::stage) struct Tile {
 }
 
 impl Tile {
-    pub fn new(content: Content, detail: Detail, room: Area) -> Self {
+    pub(crate) fn new(content: Content, detail: Detail, room: Area) -> Self {
         let (rows, notes) = (Rows::One, Vec::new());
         let mut tile = Tile {
             content,
@@ -76,7 +76,7 @@ impl Tile {
     }
 
     /// Shows as much as fits in some room, and takes no more of it than that needs.
-    pub fn fit(&mut self, room: Area) {
+    pub(crate) fn fit(&mut self, room: Area) {
         let detail = self.detail;
         self.room = room;
         self.width = self.widest().min(room.width).max(detail.size().0);
@@ -146,7 +146,7 @@ impl Tile {
     }
 
     /// Shows only the letters of its versions.
-    pub fn hide_values(&mut self) {
+    pub(crate) fn hide_values(&mut self) {
         if self.shows_values() {
             self.allows_values = false;
             self.shrink();
@@ -154,7 +154,7 @@ impl Tile {
     }
 
     /// Shows the chosen texts of its versions, or their letters if it is too small for those.
-    pub fn show(&mut self, texts: &Texts) {
+    pub(crate) fn show(&mut self, texts: &Texts) {
         if self.shows_values() {
             let chips = self.content.groups.iter_mut().flat_map(|group| &mut group.chips);
             chips.for_each(|chip| chip.choose(texts));
@@ -162,12 +162,12 @@ impl Tile {
         }
     }
 
-    pub fn shows_values(&self) -> bool {
+    pub(crate) fn shows_values(&self) -> bool {
         self.rows <= Rows::EachVersion && !self.content.groups.is_empty()
     }
 
     /// The chips whose values it shows, each with its room.
-    pub fn spaces(&self) -> impl Iterator<Item = (&Chip, Space)> {
+    pub(crate) fn spaces(&self) -> impl Iterator<Item = (&Chip, Space)> {
         let groups = self.content.groups.iter().filter(|_| self.shows_values());
         groups.flat_map(|group| &group.chips).filter_map(|chip| {
             let most = self.space(self.rows);
@@ -193,12 +193,12 @@ impl Tile {
         chips.map(|it| it.width(self.detail.font())).fold(0.0, f64::max) + 2.0 * self.pad()
     }
 
-    pub fn has_long_value(&self) -> bool {
+    pub(crate) fn has_long_value(&self) -> bool {
         self.detail.has_values() && self.widest() > self.detail.size().0 + 4.0
     }
 
     /// Whether more room would let it show more.
-    pub fn is_cramped(&self) -> bool {
+    pub(crate) fn is_cramped(&self) -> bool {
         self.detail.has_values()
             && (self.has_long_value()
                 || self.rows > Rows::EachVersion
@@ -207,7 +207,7 @@ impl Tile {
     }
 
     /// The area of its footer, if that is shown.
-    pub fn footer(&self) -> Option<Area> {
+    pub(crate) fn footer(&self) -> Option<Area> {
         let size = (self.area.width, self.detail.footer());
         self.has_footer
             .then(|| Area::from_corner(self.area.left(), self.area.bottom() - size.1, size))
@@ -257,7 +257,7 @@ impl Tile {
     }
 
     /// The centre of the power button, and whether the tile has room for it.
-    pub fn power(&self) -> (Point, bool) {
+    pub(crate) fn power(&self) -> (Point, bool) {
         let (right, top) = (self.area.right(), self.area.top());
         match self.power_inside() {
             true => (Point::new(right - self.pad() - 7.0, self.head_y()), true),
@@ -316,19 +316,19 @@ impl Tile {
     }
 
     /// Whether it draws a hint without the line that calls it one.
-    pub fn has_unnamed_hint(&self) -> bool {
+    pub(crate) fn has_unnamed_hint(&self) -> bool {
         self.rows == Rows::One && self.content.groups.iter().any(|group| group.holder.is_some())
     }
 
-    pub fn shows_notes(&self) -> bool {
+    pub(crate) fn shows_notes(&self) -> bool {
         !self.notes.is_empty()
     }
 
-    pub fn shows_subtitle(&self) -> bool {
+    pub(crate) fn shows_subtitle(&self) -> bool {
         self.roles().iter().any(|(role, ..)| role.name == "subtitle")
     }
 
-    pub fn shows_role(&self) -> bool {
+    pub(crate) fn shows_role(&self) -> bool {
         self.roles().iter().any(|it| it.0.name == "role")
     }
 }

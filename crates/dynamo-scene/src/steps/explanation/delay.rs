@@ -4,7 +4,8 @@
 
 use dynamo_core::{Duration, Endpoint, NodeId, Timer};
 use dynamo_sim::account::{Account, Cause, Claim, Detour, Fault, Statement};
-use dynamo_sim::{Trace, View, english};
+use dynamo_sim::trace::Trace;
+use dynamo_sim::{View, english};
 
 use crate::inspect::cost::{Awaited, Wait, waits};
 use crate::phrases::{Names, length, listed};
@@ -93,18 +94,18 @@ impl<'a> Delay<'a> {
     }
 
     /// The coordinator, if the request waited because that was slow.
-    pub fn slow_coordinator(&self) -> Option<NodeId> {
+    pub(crate) fn slow_coordinator(&self) -> Option<NodeId> {
         let Endpoint::Node(node) = self.account.success()?.coordinator else { return None };
         self.awaited.contains(&(node, Fault::Slow)).then_some(node)
     }
 
     /// The slow or paused nodes whose responses the coordinator waited for.
-    pub fn awaited_replicas(&self) -> Vec<NodeId> {
+    pub(crate) fn awaited_replicas(&self) -> Vec<NodeId> {
         replicas_among(&self.awaited, self.account)
     }
 
     /// The first detour that mattered, and whose reason the ring does not show.
-    pub fn hidden_detour(&self) -> Option<Detour> {
+    pub(crate) fn hidden_detour(&self) -> Option<Detour> {
         let awaited = self.awaited_replicas();
         let detours = self.account.detours(self.trace, self.view, self.account.success()?);
         detours.into_iter().find(|detour| {

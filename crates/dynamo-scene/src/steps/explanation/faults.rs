@@ -4,7 +4,8 @@ use dynamo_check::audit::Flag;
 use dynamo_core::{Endpoint, NodeId};
 use dynamo_sim::account::{Account, Claim, Fault, Origin, Words};
 use dynamo_sim::script::{Cut, FaultKind, MessageFault};
-use dynamo_sim::{Command, EventId, Trace, TraceEvent, View};
+use dynamo_sim::trace::{EventId, Trace};
+use dynamo_sim::{Command, TraceEvent, View};
 
 use crate::phrases::Names;
 use crate::steps::narrator::nodes;
@@ -19,7 +20,7 @@ enum Clause {
 }
 
 /// The faults that an opening names.
-pub struct Faults {
+pub(crate) struct Faults {
     /// The sentence, without its full stop.
     pub text: String,
     /// Their commands.
@@ -27,7 +28,12 @@ pub struct Faults {
 }
 
 /// Words the faults of a diagnosis that the flagged request or the missed write has met.
-pub fn describe(trace: &Trace, view: &View, flag: &Flag, faults: &[EventId]) -> Option<Faults> {
+pub(crate) fn describe(
+    trace: &Trace,
+    view: &View,
+    flag: &Flag,
+    faults: &[EventId],
+) -> Option<Faults> {
     let write = Account::of(trace, view, flag.write)?;
     let flagged = Account::of(trace, view, flag.request)?;
     let mut involved = participants(trace, view, &write);

@@ -2,9 +2,11 @@
 
 use dynamo_check::audit::{Anomaly, Audit, Flag};
 use dynamo_check::diagnosis::{Diagnosis, Ground};
-use dynamo_core::{Replica, RequestId};
+use dynamo_core::RequestId;
+use dynamo_core::ring::Replica;
+use dynamo_sim::View;
 use dynamo_sim::account::Origin;
-use dynamo_sim::{Trace, View};
+use dynamo_sim::trace::Trace;
 
 use super::faults;
 use crate::steps::naming::{Naming, Style};

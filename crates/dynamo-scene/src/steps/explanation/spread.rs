@@ -1,9 +1,10 @@
 //! How a version reached a node that was not in its write quorum.
 
-use dynamo_core::{Fact, NodeId, Outcome, RequestId, Subject, TaskKind};
+use dynamo_core::id::{Subject, TaskKind};
+use dynamo_core::{Fact, NodeId, Outcome, RequestId};
 use dynamo_sim::account::Account;
-use dynamo_sim::trace::Access;
-use dynamo_sim::{EventId, Trace, TraceEvent, View};
+use dynamo_sim::trace::{Access, EventId, Trace};
+use dynamo_sim::{TraceEvent, View};
 
 use crate::steps::narrator::version;
 use crate::steps::passages::causes;

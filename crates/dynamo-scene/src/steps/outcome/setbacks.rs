@@ -2,10 +2,11 @@
 
 use std::mem::discriminant;
 
-use dynamo_core::{Refusal, Strictness};
+use dynamo_core::Strictness;
+use dynamo_core::effect::Refusal;
 use dynamo_sim::account::{Account, Claim, Fault};
-use dynamo_sim::trace::{Doubt, Ended};
-use dynamo_sim::{Trace, View, english};
+use dynamo_sim::trace::{Doubt, Ended, Trace};
+use dynamo_sim::{View, english};
 
 use crate::phrases::{Names, is_unconfirmed};
 use crate::steps::explanation::delay::Delay;

@@ -2,8 +2,8 @@
 //! keep both. Requests that turn out otherwise keep their own captions.
 
 use dynamo_core::{Operation, Outcome, RequestId};
-use dynamo_sim::trace::{Access, Ended, Started};
-use dynamo_sim::{EventId, Moment, TraceEvent};
+use dynamo_sim::trace::{Access, Ended, EventId, Started};
+use dynamo_sim::{Moment, TraceEvent};
 
 use super::{Passage, Passages, Plot};
 use crate::steps::naming::Naming;

@@ -2,8 +2,8 @@
 
 use dynamo_core::{Endpoint, Fact, NodeId, RequestId, Strictness, Timer};
 use dynamo_sim::account::Account;
-use dynamo_sim::trace::{Access, Ended};
-use dynamo_sim::{EventId, Moment, Time, Trace, TraceEvent, View, hold};
+use dynamo_sim::trace::{Access, Ended, EventId, Trace};
+use dynamo_sim::{Moment, Time, TraceEvent, View, hold};
 
 use super::{Passage, Passages, Plot, Wait, armed, behind, causes};
 use crate::phrases::Names;
@@ -25,7 +25,7 @@ struct Silence {
 pub(super) fn see(passages: &mut Passages, line: &Timeline, at: &At<'_>) -> Option<()> {
     let (request, arrival) = match &at.record.event {
         TraceEvent::MessageSent { name, due, .. }
-            if let dynamo_core::Subject::Request(request) = name.subject =>
+            if let dynamo_core::id::Subject::Request(request) = name.subject =>
         {
             (request, due)
         }

@@ -1,10 +1,12 @@
 //! The captions of a request. They are short, because the picture shows its hops.
 
-use dynamo_core::{Endpoint, EngineKind, NodeId, Operation, Outcome, Replica, RequestId, Store};
+use dynamo_core::ring::Replica;
+use dynamo_core::storage::EngineKind;
+use dynamo_core::{Endpoint, NodeId, Operation, Outcome, RequestId, Store};
 use dynamo_sim::account::Account;
-use dynamo_sim::trace::{Access, Ended, Record, Started};
+use dynamo_sim::trace::{Access, Ended, EventId, Record, Started};
 use dynamo_sim::view::RequestView;
-use dynamo_sim::{EventId, TraceEvent, english};
+use dynamo_sim::{TraceEvent, english};
 
 use crate::phrases::{Names, ended_after, key_words, listed};
 use crate::steps::naming::{self, Style, Version};
@@ -16,7 +18,7 @@ fn batch<'a>(it: &Narrator<'a>) -> Option<&'a Step> {
     it.step.filter(|step| step.requests.len() > 1)
 }
 
-pub fn request(it: &Narrator<'_>, started: &Started) -> String {
+pub(crate) fn request(it: &Narrator<'_>, started: &Started) -> String {
     if let Some(step) = batch(it) {
         return format!("{} begin.", step.label);
     }
@@ -30,7 +32,7 @@ pub fn request(it: &Narrator<'_>, started: &Started) -> String {
 }
 
 /// The replicas that a coordinator asks, and which of them are fallbacks.
-pub fn replicas(names: Names<'_>, replicas: &[Replica]) -> (String, String) {
+pub(crate) fn replicas(names: Names<'_>, replicas: &[Replica]) -> (String, String) {
     let all: Vec<String> = replicas.iter().map(|it| names.node(it.node)).collect();
     let fallbacks = replicas.iter().zip(&all).filter_map(|(it, name)| {
         Some(format!("; {name} is the fallback for {}", names.node(it.hint()?)))
@@ -39,7 +41,12 @@ pub fn replicas(names: Names<'_>, replicas: &[Replica]) -> (String, String) {
 }
 
 /// A disk write that changed a replica or a hint.
-pub fn write(it: &Narrator<'_>, node: NodeId, asked: EventId, outcome: &Outcome) -> Option<String> {
+pub(crate) fn write(
+    it: &Narrator<'_>,
+    node: NodeId,
+    asked: EventId,
+    outcome: &Outcome,
+) -> Option<String> {
     let (slot, versions, value) = match (it.trace.operation(asked)?, outcome) {
         (Operation::Update { slot, request, value, .. }, Outcome::Updated { .. }) => {
             if let Some(naming) = it.naming(Style::Tombstones)
@@ -75,7 +82,7 @@ pub fn write(it: &Narrator<'_>, node: NodeId, asked: EventId, outcome: &Outcome)
 }
 
 /// The writes to the replicas, of which this record sent the first.
-pub fn replication(it: &Narrator<'_>, put: RequestId, by: &str) -> Option<String> {
+pub(crate) fn replication(it: &Narrator<'_>, put: RequestId, by: &str) -> Option<String> {
     let (view, first) = (it.view?, it.trace.get(it.id)?);
     let put = view.requests.get(&put)?;
     let later = it.trace.iter_from(it.id.0 as usize).map(|(_, record)| record);
@@ -96,7 +103,7 @@ fn is_fallback(request: &RequestView, node: Endpoint) -> bool {
     request.replicas.iter().any(|it| node == it.node.into() && it.hint().is_some())
 }
 
-pub fn response(it: &Narrator<'_>, request: RequestId, ended: &Ended) -> String {
+pub(crate) fn response(it: &Narrator<'_>, request: RequestId, ended: &Ended) -> String {
     match batch(it) {
         Some(step) if step.failures == 0 => format!("{} succeeded.", step.label),
         Some(step) => format!("{} of {} did not succeed.", step.failures, step.label),
@@ -133,7 +140,7 @@ fn report<'a>(narrator: &Narrator<'a>, request: RequestId) -> Option<Report<'a>>
 }
 
 /// A late write to a fallback has the last caption of its put, which must still name a conflict.
-pub fn with_conflict(narrator: &Narrator<'_>, text: String) -> String {
+pub(crate) fn with_conflict(narrator: &Narrator<'_>, text: String) -> String {
     let is_last = |step: &&Step| step.kind == Kind::Hint && step.record == narrator.id;
     let Some(step) = narrator.step.filter(is_last) else { return text };
     let event = narrator.trace.get(narrator.id).map(|record| &record.event);
@@ -147,7 +154,7 @@ pub fn with_conflict(narrator: &Narrator<'_>, text: String) -> String {
 }
 
 /// The last write to a fallback is lost.
-pub fn lost_hint(it: &Narrator<'_>) -> Option<String> {
+pub(crate) fn lost_hint(it: &Narrator<'_>) -> Option<String> {
     let put = it.step.filter(|step| step.subject == Subject::Fallback)?.requests.last()?;
     let (view, account) = (it.view?, Account::of(it.trace, it.view?, *put)?);
     if let Some(unhinted) = account.unhinted(it.trace, view) {

@@ -1,9 +1,10 @@
 //! The options of an address that name the open layers. `docs/formats.md` lists those of links.
 
 use dynamo_core::Key;
-use dynamo_sim::link::{Link, pack, unpack};
+use dynamo_sim::Moment;
+use dynamo_sim::history::PickName;
+use dynamo_sim::history::link::{Link, pack, unpack};
 use dynamo_sim::script::{MAX_TEXT_BYTES, node};
-use dynamo_sim::{Moment, PickName};
 
 use super::Text;
 use crate::commands::premise::Premise;

@@ -1,6 +1,7 @@
 //! The other settings under which a request can be replayed. Listing them simulates nothing.
 
-use dynamo_core::{Change, Quorum, RequestId, Strictness, Versioning};
+use dynamo_core::quorum::Quorum;
+use dynamo_core::{Change, RequestId, Strictness, Versioning};
 use dynamo_lab::health::variant::Variant;
 use dynamo_sim::script::Setting;
 use dynamo_sim::trace::Access;
@@ -68,7 +69,7 @@ pub(crate) struct Conditions {
 
 impl Conditions {
     /// Those of a request of a run, given a view in which it has begun.
-    pub fn of(run: &SharedRun, view: &View, request: RequestId) -> Option<Conditions> {
+    pub(crate) fn of(run: &SharedRun, view: &View, request: RequestId) -> Option<Conditions> {
         let state = view.requests.get(&request)?;
         let run = run.get();
         let view = run.view_at(run.trace().get(state.event)?.moment);

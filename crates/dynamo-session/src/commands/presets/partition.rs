@@ -4,7 +4,7 @@
 use dynamo_core::{Change, ClientId, Endpoint, Key, Member, NodeId};
 use dynamo_scene::layout::Layout;
 use dynamo_scene::network;
-pub use dynamo_sim::reach::Walk;
+pub(crate) use dynamo_sim::reach::Walk;
 use dynamo_sim::script::Cut;
 use dynamo_sim::{Command, View, english};
 use itertools::Itertools;
@@ -17,10 +17,10 @@ pub(crate) const NEEDS_TWO_NODES: &str =
 const FIRST: ClientId = ClientId(1);
 const SECOND: ClientId = ClientId(2);
 /// The clients that the partition separates.
-pub const CLIENTS: [ClientId; 2] = [FIRST, SECOND];
+pub(crate) const CLIENTS: [ClientId; 2] = [FIRST, SECOND];
 
 /// Cuts c2 and one zone, or else c2 and a minority, off from the other nodes and clients.
-pub fn cut(view: &View, key: &Key) -> Result<Command, String> {
+pub(crate) fn cut(view: &View, key: &Key) -> Result<Command, String> {
     let zone_of = |client| view.links.client_zones().get(&client).map(String::as_str);
     let zones = || view.ring.members().iter().map(|member| member.zone.as_str());
     let near = zone_of(FIRST).or_else(|| zones().find(|it| Some(*it) != zone_of(SECOND)));
@@ -78,7 +78,7 @@ fn minority(view: &View, key: &Key) -> Vec<NodeId> {
 }
 
 /// Why the two clients cannot both write in a partitioned cluster, and what would change that.
-pub fn warning(view: &View, key: &Key) -> Option<String> {
+pub(crate) fn warning(view: &View, key: &Key) -> Option<String> {
     let (walk, w) = (Walk::of(view, key), view.settings.quorum.w());
     let is_blocked =
         |client: &ClientId| !walk.has_quorum(w, &|it| network::reaches(view, *client, it));

@@ -160,7 +160,7 @@ fn is_question_comment(comment: &str) -> bool {
 }
 
 /// The questions of a script.
-pub fn read(script: &Script) -> Vec<GradedQuestion> {
+pub(crate) fn read(script: &Script) -> Vec<GradedQuestion> {
     let mut questions: Vec<GradedQuestion> = Vec::new();
     for (kind, text) in script.closing.iter().filter_map(|comment| QuestionLine::parse(comment)) {
         // Options whose prompt was deleted in Script become an unfinished question.
@@ -206,7 +206,7 @@ pub(super) fn write(questions: &[GradedQuestion], script: &mut Script) {
 
 /// The script with its questions at the end again, if a command was typed below them. They would
 /// otherwise become that command's caption, with their answers. `None` if no question is misplaced.
-pub fn moved_to_end(script: &Script) -> Option<Script> {
+pub(crate) fn moved_to_end(script: &Script) -> Option<Script> {
     let mut script = script.clone();
     let mut misplaced = Vec::new();
     for line in &mut script.lines {

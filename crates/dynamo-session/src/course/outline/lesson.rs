@@ -108,7 +108,7 @@ impl Outline {
     }
 
     /// The run that a lesson file describes, unless its outline would lose something of the file.
-    pub fn script_of(text: &str) -> Option<Script> {
+    pub(crate) fn script_of(text: &str) -> Option<Script> {
         let lesson: Lesson = text.parse().ok()?;
         let stops = lesson.steps.iter().map(Step::stop).collect::<Option<Vec<_>>>()?;
         let title = if lesson.title == UNTITLED { "" } else { &lesson.title };

@@ -158,7 +158,6 @@ fn task(kind: Kind) -> &'static str {
         Kind::Clocks => "Decide whether two vector clocks are ordered or concurrent.",
         Kind::Quorum => "Decide which requests reach their quorum in a network partition.",
         Kind::History => "Follow a history of puts, and find the siblings that a get returns.",
-        _ => kind.title(),
     }
 }
 

@@ -19,7 +19,7 @@ pub struct Correction {
 }
 
 /// What a text can have in place of a typed word.
-pub enum Pattern {
+pub(crate) enum Pattern {
     /// Words with these stems, in a row.
     Stems(Vec<String>),
     /// A word that begins like this.
@@ -51,7 +51,7 @@ impl Pattern {
     }
 
     /// Its inverse document frequency, in hundredths of a bit. `None` if no entry has it.
-    pub fn rarity(&self, entries: &[Entry]) -> Option<u32> {
+    pub(crate) fn rarity(&self, entries: &[Entry]) -> Option<u32> {
         let has_it = |entry: &&Entry| entry.all_passages().any(|passage| self.is_in(passage));
         let count = entries.iter().filter(has_it).count() as u128;
         if count == 0 {
@@ -70,17 +70,17 @@ struct Form {
 }
 
 /// A typed word that the site has, in one form or another.
-pub struct TypedWord(Vec<Form>);
+pub(crate) struct TypedWord(Vec<Form>);
 
 impl TypedWord {
     /// The weight of its best form in a passage, or 0.
-    pub fn weight_in(&self, passage: &Passage) -> u32 {
+    pub(crate) fn weight_in(&self, passage: &Passage) -> u32 {
         let found = self.0.iter().filter(|form| form.pattern.is_in(passage));
         found.map(|form| form.weight).max().unwrap_or(0)
     }
 }
 
-pub struct Query {
+pub(crate) struct Query {
     pub words: Vec<TypedWord>,
     /// The typed words that no entry has.
     pub missing: Vec<String>,
@@ -88,7 +88,7 @@ pub struct Query {
 }
 
 impl Query {
-    pub fn read(typed: &str, vocabulary: &Vocabulary, entries: &[Entry]) -> Query {
+    pub(crate) fn read(typed: &str, vocabulary: &Vocabulary, entries: &[Entry]) -> Query {
         let mut query = Query { words: Vec::new(), missing: Vec::new(), corrections: Vec::new() };
         let mut words = Vec::new();
         for word in with_compounds(words::split(typed), vocabulary) {
@@ -132,7 +132,7 @@ impl Query {
     }
 
     /// For each word of a passage, whether it was searched for.
-    pub fn marks(&self, passage: &Passage) -> Vec<bool> {
+    pub(crate) fn marks(&self, passage: &Passage) -> Vec<bool> {
         let mut marks = vec![false; passage.words.len()];
         for form in self.words.iter().flat_map(|TypedWord(forms)| forms) {
             for occurrence in form.pattern.occurrences(passage) {

@@ -13,12 +13,12 @@ const SHORTEST_WITH_TYPO: usize = 4;
 const SHORTEST_HALF: usize = 3;
 
 /// A phrase that people type, and one that the site has for it. Both are stems.
-pub struct Synonym {
+pub(crate) struct Synonym {
     pub typed: Vec<String>,
     pub written: Vec<String>,
 }
 
-pub struct Vocabulary {
+pub(crate) struct Vocabulary {
     /// How often each word occurs.
     counts: BTreeMap<String, usize>,
     stems: BTreeSet<String>,
@@ -26,7 +26,7 @@ pub struct Vocabulary {
 }
 
 impl Vocabulary {
-    pub fn new(entries: &[Entry]) -> Vocabulary {
+    pub(crate) fn new(entries: &[Entry]) -> Vocabulary {
         let mut vocabulary =
             Vocabulary { counts: BTreeMap::new(), stems: BTreeSet::new(), synonyms: Vec::new() };
         for passage in entries.iter().flat_map(Entry::all_passages) {
@@ -61,18 +61,18 @@ impl Vocabulary {
     }
 
     /// Whether it has some form of a word.
-    pub fn has(&self, word: &Word) -> bool {
+    pub(crate) fn has(&self, word: &Word) -> bool {
         self.stems.contains(&word.stem)
     }
 
     /// Whether a word begins one that it has. A number is always whole.
-    pub fn can_complete(&self, word: &Word) -> bool {
+    pub(crate) fn can_complete(&self, word: &Word) -> bool {
         let next = self.counts.range(word.text.clone()..).next();
         !word.is_number() && next.is_some_and(|(known, _)| known.starts_with(&word.text))
     }
 
     /// The most frequent word that is one typo away.
-    pub fn correction(&self, word: &Word) -> Option<&str> {
+    pub(crate) fn correction(&self, word: &Word) -> Option<&str> {
         if word.is_number() || word.text.len() < SHORTEST_WITH_TYPO {
             return None;
         }
@@ -84,7 +84,7 @@ impl Vocabulary {
     }
 
     /// The two known words that a word consists of.
-    pub fn halves(&self, word: &Word) -> Option<[Word; 2]> {
+    pub(crate) fn halves(&self, word: &Word) -> Option<[Word; 2]> {
         let last_cut = word.text.len().checked_sub(SHORTEST_HALF).filter(|_| !word.is_number())?;
         (SHORTEST_HALF..=last_cut).find_map(|cut| {
             let (first, second) = word.text.split_at_checked(cut)?;

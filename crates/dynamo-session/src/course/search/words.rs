@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 /// Words of a question that say nothing about its subject.
-pub const FILLERS: &str = "\
+pub(crate) const FILLERS: &str = "\
     a about am an and any are as at be because been between but by can could d define definition \
     did difference do does doesn don during exactly explain explained explanation for from had \
     happen happened happens has have how i if in into is isn it its just ll m me mean meaning \
@@ -21,7 +21,7 @@ const SHORTEST_STEM: usize = 3;
 
 /// A word or a number.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Word {
+pub(crate) struct Word {
     /// In lower case.
     pub text: String,
     pub stem: String,
@@ -31,19 +31,19 @@ pub struct Word {
 }
 
 impl Word {
-    pub fn new(written: &str, range: Range<usize>) -> Word {
+    pub(crate) fn new(written: &str, range: Range<usize>) -> Word {
         let text = written.to_lowercase();
         let is_filler = FILLERS.split(' ').any(|filler| filler == text);
         Word { stem: stem(&text), text, is_filler, range }
     }
 
-    pub fn is_number(&self) -> bool {
+    pub(crate) fn is_number(&self) -> bool {
         self.text.starts_with(|letter: char| letter.is_ascii_digit())
     }
 }
 
 /// The words of a text. "99.9", "1,000" and "3, 2, 2" are one number each.
-pub fn split(text: &str) -> Vec<Word> {
+pub(crate) fn split(text: &str) -> Vec<Word> {
     let mut words: Vec<Word> = Vec::new();
     for range in ranges(text) {
         let word = Word::new(&text[range.clone()], range);
@@ -62,7 +62,7 @@ pub fn split(text: &str) -> Vec<Word> {
 }
 
 /// Their stems.
-pub fn stems(text: &str) -> Vec<String> {
+pub(crate) fn stems(text: &str) -> Vec<String> {
     split(text).into_iter().map(|word| word.stem).collect()
 }
 

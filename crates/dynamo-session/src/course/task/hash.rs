@@ -16,7 +16,7 @@ fn digest(parts: &[String]) -> u32 {
 }
 
 /// The hash of an exercise: its text, its goal with the requirements, and its script.
-pub fn of_exercise(lesson: &Lesson, index: usize, goal: &Goal) -> u32 {
+pub(crate) fn of_exercise(lesson: &Lesson, index: usize, goal: &Goal) -> u32 {
     let step = &lesson.steps[index];
     let mut parts = vec![words(&prose(&step.text)), target(goal), goal.from.to_string()];
     parts.extend(requirements(goal));
@@ -29,7 +29,7 @@ pub fn of_exercise(lesson: &Lesson, index: usize, goal: &Goal) -> u32 {
 }
 
 /// The hash of a review question. A response names options by letter, so their order counts.
-pub fn of_question(question: &Question) -> u32 {
+pub(crate) fn of_question(question: &Question) -> u32 {
     let mut parts = vec![words(&question.prompt)];
     for option in &question.options {
         parts.push(format!("{} {}", option.is_right, single_spaced(&plain(&option.text))));
@@ -38,12 +38,12 @@ pub fn of_question(question: &Question) -> u32 {
 }
 
 /// The hash of a practice problem. Each student has another seed, which their results store.
-pub fn of_problem(kind: Kind, index: u8) -> u32 {
+pub(crate) fn of_problem(kind: Kind, index: u8) -> u32 {
     digest(&[kind.name().into(), index.to_string()])
 }
 
 /// Gives each repetition of a task a hash of its own, so that one result counts only once.
-pub fn tell_apart(tasks: &mut [Task]) {
+pub(crate) fn tell_apart(tasks: &mut [Task]) {
     for index in 0..tasks.len() {
         while tasks[..index].iter().any(|earlier| earlier.hash == tasks[index].hash) {
             tasks[index].hash += 1;

@@ -2,7 +2,8 @@
 //! each other closely. These never do: each is shown, in order, until it can have been read.
 
 use dynamo_scene::steps::notes::Note;
-use dynamo_sim::{EventId, Moment};
+use dynamo_sim::Moment;
+use dynamo_sim::trace::EventId;
 
 use crate::trace::shared::SharedRun;
 
@@ -18,7 +19,7 @@ pub(super) struct Authored {
 impl Authored {
     /// Those that are due after one moment, or from the beginning, and up to another; in order. A
     /// step that outlasts the stop keeps its caption for later, because that could answer a question.
-    pub fn due(
+    pub(crate) fn due(
         run: &SharedRun,
         after: Option<Moment>,
         until: Moment,

@@ -2,7 +2,8 @@
 //! stays until it has been read, and those that came meanwhile are skipped. Only at automatic speed
 //! does it wait for an author's.
 
-use dynamo_sim::{EventId, Moment, Time};
+use dynamo_sim::trace::EventId;
+use dynamo_sim::{Moment, Time};
 
 use super::authored::Authored;
 use super::reading_time::{reading_time, time_to_read};
@@ -22,30 +23,30 @@ pub(super) struct Reading {
 }
 
 impl Reading {
-    pub fn clear(&mut self) {
+    pub(crate) fn clear(&mut self) {
         self.show(None);
     }
 
     /// Shows a caption whose time the schedule keeps.
-    pub fn show(&mut self, record: Option<EventId>) {
+    pub(crate) fn show(&mut self, record: Option<EventId>) {
         *self = Reading { record, ..Reading::default() };
     }
 
     /// The moment up to which an author's captions have been shown. Playback starts behind the
     /// commands of the first instant, whose captions a poster has hidden.
-    pub fn shown_until(&self, now: Moment) -> Option<Moment> {
+    pub(crate) fn shown_until(&self, now: Moment) -> Option<Moment> {
         let is_beginning =
             now.time == Time::ZERO && self.record.is_none() && self.authored.is_empty();
         (!is_beginning).then_some(now)
     }
 
     /// Whether time stands still for an author's caption, before the next one or before a schedule.
-    pub fn holds_time(&self, is_loaded: bool) -> bool {
+    pub(crate) fn holds_time(&self, is_loaded: bool) -> bool {
         self.authored.len() > usize::from(is_loaded)
     }
 
     /// The caption that needs no more time. One that was shown during a pause has been read.
-    pub fn read(&self, run: &SharedRun, now: Moment) -> Option<EventId> {
+    pub(crate) fn read(&self, run: &SharedRun, now: Moment) -> Option<EventId> {
         let paused = || run.index().steps.paused(now).or_else(|| run.playing_caption(now));
         self.record.or_else(paused).filter(|_| self.left <= 0.0)
     }

@@ -23,7 +23,7 @@ pub(super) struct Gaps {
 }
 
 impl Gaps {
-    pub fn of(run: &SharedRun, start: Time, end: Time) -> Gaps {
+    pub(crate) fn of(run: &SharedRun, start: Time, end: Time) -> Gaps {
         let told = &run.index().told;
         let (past, future) = told.split_at(told.partition_point(|event| event.time <= start));
         let events = future.iter().map(|event| event.time).take_while(|time| *time < end);
@@ -39,12 +39,12 @@ impl Gaps {
         Gaps { start, all }
     }
 
-    pub fn millis(&self) -> f64 {
+    pub(crate) fn millis(&self) -> f64 {
         self.all.iter().map(|(_, millis)| millis).sum()
     }
 
     /// The simulation time after a share of the real time.
-    pub fn time_after(&self, share: f64) -> Time {
+    pub(crate) fn time_after(&self, share: f64) -> Time {
         let (mut from, mut elapsed) = (self.start, self.millis() * share);
         for &(to, millis) in &self.all {
             if elapsed < millis {

@@ -13,15 +13,17 @@ mod motions;
 
 use std::mem::Discriminant;
 
-use dynamo_core::{Fact, MessageKind};
+use dynamo_core::Fact;
+use dynamo_core::message::MessageKind;
 use dynamo_scene::steps::{Kind, Plot};
-use dynamo_sim::{EventId, Moment, TraceEvent};
+use dynamo_sim::trace::EventId;
+use dynamo_sim::{Moment, TraceEvent};
 
 use super::Watched;
 use super::authored::Authored;
 use crate::trace::shared::SharedRun;
-use beats::Rank;
-pub(super) use beats::{Beat, GLANCE};
+pub(super) use beats::GLANCE;
+use beats::{Beat, Rank};
 use features::Feature;
 use motions::Motions;
 
@@ -104,7 +106,7 @@ pub(super) struct Schedule {
 }
 
 impl Showing<'_> {
-    pub fn schedule(&self) -> Schedule {
+    pub(crate) fn schedule(&self) -> Schedule {
         let motions = Motions::of(self);
         let mut beats = beats::of(self, &motions);
         while let Some(index) = unreadable(&beats) {

@@ -4,7 +4,8 @@
 use std::rc::Rc;
 
 use dynamo_core::Duration;
-use dynamo_sim::{EventId, Moment};
+use dynamo_sim::Moment;
+use dynamo_sim::trace::EventId;
 
 use super::authored::Authored;
 use super::schedule::{Click, Schedule, Showing};

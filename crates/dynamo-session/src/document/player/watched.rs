@@ -2,7 +2,7 @@
 
 use dynamo_core::{ClientId, Duration, Key};
 use dynamo_lessons::Tab;
-use dynamo_scene::Pick;
+use dynamo_scene::pick::Pick;
 use dynamo_sim::Moment;
 use dynamo_sim::rate::Rate;
 use dynamo_sim::script::Workload;
@@ -30,7 +30,7 @@ pub(crate) struct Watched {
 }
 
 impl Watched {
-    pub fn of(selection: &Selection) -> Watched {
+    pub(crate) fn of(selection: &Selection) -> Watched {
         let (mode, has_trees) = (selection.mode, selection.view == Some(Tab::Merkle));
         Watched {
             side: selection.side(),

@@ -83,7 +83,7 @@ impl Replayed {
     }
 
     /// The index of the turn whose latency changes most.
-    pub fn most_changed(&self) -> usize {
+    pub(crate) fn most_changed(&self) -> usize {
         let [own, replay] = &self.last_views();
         let change = |turn: &Turn| Some(largest_change(turn, own, replay)?.micros());
         (0..self.turns.len()).max_by_key(|index| change(&self.turns[*index])).unwrap_or(0)
@@ -142,7 +142,7 @@ impl Replayed {
     }
 
     /// The largest change of latency in a turn: `put B takes 31 ms instead of 12 ms`.
-    pub fn change_of_latency(&self, turn: &Turn) -> Option<String> {
+    pub(crate) fn change_of_latency(&self, turn: &Turn) -> Option<String> {
         let [own, replay] = &self.views(turn, None);
         let change = largest_change(turn, own, replay)?;
         let [own, replay] = change.latencies.map(latency);
@@ -150,7 +150,7 @@ impl Replayed {
     }
 
     /// Whether a client puts a key of which it has read something else in the replay.
-    pub fn has_stale_values(&self) -> bool {
+    pub(crate) fn has_stale_values(&self) -> bool {
         let [own, replay] = &self.last_views();
         let mut misread = Vec::new();
         for id in self.turns.iter().flat_map(|turn| &turn.requests) {
@@ -190,7 +190,7 @@ pub(super) fn is_clearly_different([one, other]: [Duration; 2]) -> bool {
 }
 
 /// A latency in whole milliseconds.
-pub fn latency(duration: Duration) -> String {
+pub(crate) fn latency(duration: Duration) -> String {
     format!("{} ms", (duration.as_micros() + 500) / 1_000)
 }
 

@@ -19,35 +19,35 @@ pub(crate) struct Outcomes {
 
 impl Outcomes {
     /// This long after a request, it has ended in a replay too, and its late responses have arrived.
-    pub const SLACK: Duration = Duration::seconds(2);
+    pub(crate) const SLACK: Duration = Duration::seconds(2);
 
     /// Those of two runs that share a clock, as under traffic.
-    pub fn at(runs: [SharedRun; 2], time: Time) -> Outcomes {
+    pub(crate) fn at(runs: [SharedRun; 2], time: Time) -> Outcomes {
         let runs = runs.map(|run| run.known_to(time));
         let views = runs.each_ref().map(|run| run.get().view_at(Moment::end_of(time)));
         Outcomes { runs, views }
     }
 
     /// How a request has ended on one side.
-    pub fn ended(&self, side: usize, id: RequestId) -> Option<(Time, &Ended)> {
+    pub(crate) fn ended(&self, side: usize, id: RequestId) -> Option<(Time, &Ended)> {
         let (time, ended, _) = self.views[side].requests.get(&id)?.ended.as_ref()?;
         Some((*time, ended))
     }
 
     /// How long a request has taken in both runs.
-    pub fn latencies(&self, id: RequestId) -> Option<[Duration; 2]> {
+    pub(crate) fn latencies(&self, id: RequestId) -> Option<[Duration; 2]> {
         let [own, replay] = &self.views;
         Some([took(own, id)?, took(replay, id)?])
     }
 
     /// What is wrong with its result there, or whether its write is lost by now.
-    pub fn flag(&self, side: usize, id: RequestId) -> Option<Flag> {
+    pub(crate) fn flag(&self, side: usize, id: RequestId) -> Option<Flag> {
         let run = &self.runs[side];
         run.audit().flag(id, run.events_at(self.views[side].moment)).cloned()
     }
 
     /// The first of some requests that ends differently, and what happens to it in the replay.
-    pub fn first_difference(&self, requests: &[RequestId]) -> Option<(RequestId, String)> {
+    pub(crate) fn first_difference(&self, requests: &[RequestId]) -> Option<(RequestId, String)> {
         let aspects = differences(&self.views[0], &self.views[1]);
         requests.iter().find_map(|&id| match aspects.contains(&Aspect::Operation(id)) {
             true => Some((id, self.other_result(id)?)),

@@ -7,19 +7,19 @@ use crate::merge::order::{arranged, arranged_by_index, arranged_in_places};
 use crate::merge::row::{Cell, Heading};
 
 /// What a line of the cards shows.
-pub enum Place<'a> {
+pub(crate) enum Place<'a> {
     Heading(&'a Heading),
     Row(usize),
 }
 
 impl Table {
     /// The value with these cells, formatted like the `model` column if there is one.
-    pub fn write(&self, cells: &[Cell], model: Option<usize>) -> Cell {
+    pub(crate) fn write(&self, cells: &[Cell], model: Option<usize>) -> Cell {
         self.write_part(self.root.as_ref()?, cells, &self.preferring(model))
     }
 
     /// All headings and rows, in the order in which [`Table::write`] writes them.
-    pub fn places(&self, cells: &[Cell], model: Option<usize>) -> Vec<Place<'_>> {
+    pub(crate) fn places(&self, cells: &[Cell], model: Option<usize>) -> Vec<Place<'_>> {
         let Some(root) = &self.root else { return Vec::new() };
         self.places_of(root, cells, &self.preferring(model))
     }

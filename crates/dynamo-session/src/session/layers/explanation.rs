@@ -31,7 +31,7 @@ pub(crate) struct Explanation {
 
 impl Explanation {
     /// The open explanation.
-    pub fn of(session: &Session) -> Option<Explanation> {
+    pub(crate) fn of(session: &Session) -> Option<Explanation> {
         let asked = session.selection.why.as_ref()?;
         let (request, story) = match &asked.subject {
             Subject::Request { id, story } => (Some(*id), story.as_ref()),
@@ -52,12 +52,12 @@ impl Explanation {
     }
 
     /// Where closing it leads. From the end of the script, the next command starts no branch.
-    pub fn return_moment(&self, run: &SharedRun) -> Moment {
+    pub(crate) fn return_moment(&self, run: &SharedRun) -> Moment {
         self.asked_at.unwrap_or_else(|| script::end(run))
     }
 
     /// The run has to be simulated up to here.
-    pub fn latest_moment(&self, run: &SharedRun) -> Moment {
+    pub(crate) fn latest_moment(&self, run: &SharedRun) -> Moment {
         let later = self.until.max(self.moment).unwrap_or_default();
         self.return_moment(run).max(later)
     }

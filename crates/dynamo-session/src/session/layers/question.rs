@@ -3,7 +3,8 @@
 
 use dynamo_core::{Key, NodeId, RequestId};
 use dynamo_sim::explain::Question;
-use dynamo_sim::{EventId, Moment, TraceEvent};
+use dynamo_sim::trace::EventId;
+use dynamo_sim::{Moment, TraceEvent};
 
 use crate::trace::asked;
 use crate::trace::shared::SharedRun;
@@ -23,7 +24,7 @@ pub(crate) enum QuestionName {
 
 impl QuestionName {
     /// The name of a question about this run.
-    pub fn of(run: &SharedRun, question: &Question) -> Option<QuestionName> {
+    pub(crate) fn of(run: &SharedRun, question: &Question) -> Option<QuestionName> {
         let event = match question.clone() {
             Question::Event(event) => event,
             Question::Replica { node, key, at } => {
@@ -44,7 +45,7 @@ impl QuestionName {
     }
 
     /// The question of this name, if the run has what it is about.
-    pub fn find(&self, run: &SharedRun) -> Option<Question> {
+    pub(crate) fn find(&self, run: &SharedRun) -> Option<Question> {
         match self.clone() {
             QuestionName::Result(request) => result_event(run, request).map(Question::Event),
             QuestionName::Flag(request) => flagged_event(run, request).map(Question::Event),

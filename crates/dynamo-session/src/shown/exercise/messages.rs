@@ -1,6 +1,7 @@
 //! The controls that hold, release, drop, delay or duplicate a message.
 
-use dynamo_core::{MessageKind, Subject};
+use dynamo_core::id::Subject;
+use dynamo_core::message::MessageKind;
 use dynamo_scene::words::Names;
 use dynamo_sim::script::MessageFault;
 use dynamo_sim::{Command, Moment, TraceEvent, hold};
@@ -47,7 +48,7 @@ impl Row<'_> {
         if !is_release || held.len() > 1 || self.has("Message") {
             let names = Names::of(self.view);
             let all = if self.has("Message") || !is_release { &messages } else { &held };
-            let name = |it: &dynamo_core::MessageName| {
+            let name = |it: &dynamo_core::message::MessageName| {
                 format!("{} → {}", names.endpoint(it.from), names.endpoint(it.to))
             };
             let mut options: Vec<_> = all.iter().map(|it| name(&it.1)).collect();

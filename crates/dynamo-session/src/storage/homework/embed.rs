@@ -61,11 +61,11 @@ pub(super) struct Embed {
 }
 
 impl Embed {
-    pub fn new(address: Address) -> Embed {
+    pub(crate) fn new(address: Address) -> Embed {
         Embed { address: Some(address), page: None, assigned: None }
     }
 
-    pub fn take_address(&mut self) -> Option<Address> {
+    pub(crate) fn take_address(&mut self) -> Option<Address> {
         self.address.take()
     }
 

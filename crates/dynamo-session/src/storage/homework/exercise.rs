@@ -2,7 +2,8 @@
 
 use std::rc::Rc;
 
-use dynamo_sim::{Command, Moment, Place, Tree};
+use dynamo_sim::history::{Place, Tree};
+use dynamo_sim::{Command, Moment};
 
 use super::{Homework, Note};
 use crate::document::Handle;

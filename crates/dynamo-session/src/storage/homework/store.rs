@@ -33,11 +33,11 @@ pub(super) struct Store {
 }
 
 impl Store {
-    pub fn new(storage: Box<dyn Storage>) -> Store {
+    pub(crate) fn new(storage: Box<dyn Storage>) -> Store {
         Store { storage: Some(storage), ..Store::default() }
     }
 
-    pub fn keeping(&self) -> Keeping {
+    pub(crate) fn keeping(&self) -> Keeping {
         if self.storage.is_none() || self.is_device_refused && self.is_tab_refused {
             Keeping::Nowhere
         } else if self.is_device_refused {
@@ -48,7 +48,7 @@ impl Store {
     }
 
     /// Finds out what the browser refuses, before the student has anything to lose.
-    pub fn probe(&mut self) {
+    pub(crate) fn probe(&mut self) {
         let name = format!("{ATTEMPT}probe");
         self.is_device_refused = !self.write(Scope::Browser, &name, "probe");
         self.is_tab_refused = !self.write(Scope::Tab, &name, "probe");
@@ -56,11 +56,11 @@ impl Store {
         self.remove(Scope::Tab, &name);
     }
 
-    pub fn now(&self) -> u64 {
+    pub(crate) fn now(&self) -> u64 {
         self.storage.as_ref().map_or(0, |storage| storage.now())
     }
 
-    pub fn read(&self, scope: Scope, name: &str) -> Option<String> {
+    pub(crate) fn read(&self, scope: Scope, name: &str) -> Option<String> {
         if scope == Scope::Tab
             && let Some(text) = self.memory.get(name)
         {
@@ -73,7 +73,7 @@ impl Store {
         self.storage.as_ref().is_some_and(|storage| storage.write(scope, name, text))
     }
 
-    pub fn keep_in_tab(&mut self, name: &str, text: &str) {
+    pub(crate) fn keep_in_tab(&mut self, name: &str, text: &str) {
         self.memory.remove(name);
         self.is_tab_refused = !self.write(Scope::Tab, name, text);
         if self.is_tab_refused {
@@ -81,7 +81,7 @@ impl Store {
         }
     }
 
-    pub fn remove(&mut self, scope: Scope, name: &str) {
+    pub(crate) fn remove(&mut self, scope: Scope, name: &str) {
         if scope == Scope::Tab {
             self.memory.remove(name);
         }
@@ -91,7 +91,7 @@ impl Store {
     }
 
     /// The names that start with `prefix`.
-    pub fn names(&self, scope: Scope, prefix: &str) -> Vec<String> {
+    pub(crate) fn names(&self, scope: Scope, prefix: &str) -> Vec<String> {
         let mut names = self.storage.as_ref().map_or(Vec::new(), |storage| storage.names(scope));
         if scope == Scope::Tab {
             names.extend(self.memory.keys().cloned());
@@ -101,13 +101,13 @@ impl Store {
     }
 
     /// Removes all texts whose names start with `prefix`.
-    pub fn remove_all(&mut self, scope: Scope, prefix: &str) {
+    pub(crate) fn remove_all(&mut self, scope: Scope, prefix: &str) {
         for name in self.names(scope, prefix) {
             self.remove(scope, &name);
         }
     }
 
-    pub fn load(&self, key: &str) -> Option<Attempt> {
+    pub(crate) fn load(&self, key: &str) -> Option<Attempt> {
         let read = |scope| serde_json::from_str::<Attempt>(&self.read(scope, key)?).ok();
         match (read(Scope::Tab), read(Scope::Browser)) {
             // A duplicate of this tab has begun the graded work since.
@@ -120,12 +120,12 @@ impl Store {
     }
 
     /// The stored state of an attempt. It is empty if nothing is stored yet, or any more.
-    pub fn latest(&self, attempt: &Attempt) -> Attempt {
+    pub(crate) fn latest(&self, attempt: &Attempt) -> Attempt {
         self.load(&attempt.key()).unwrap_or_else(|| attempt.emptied())
     }
 
     /// Stores an attempt, and gives it its number once it has graded work.
-    pub fn save(&mut self, mut attempt: Attempt, study: &Study) {
+    pub(crate) fn save(&mut self, mut attempt: Attempt, study: &Study) {
         if attempt.number.is_none() && !attempt.begun_tasks(study).is_empty() {
             attempt.number = Some(self.last_number(&attempt, study) + 1);
         }
@@ -139,7 +139,7 @@ impl Store {
         self.save_in_tab(&attempt);
     }
 
-    pub fn save_in_tab(&mut self, attempt: &Attempt) {
+    pub(crate) fn save_in_tab(&mut self, attempt: &Attempt) {
         self.keep_in_tab(&attempt.key(), &serde_json::to_string(attempt).unwrap_or_default());
     }
 
@@ -150,12 +150,12 @@ impl Store {
     }
 
     /// The attempts on the device whose keys start with `prefix`.
-    pub fn on_device(&self, prefix: &str) -> Vec<Attempt> {
+    pub(crate) fn on_device(&self, prefix: &str) -> Vec<Attempt> {
         self.names(Scope::Browser, prefix).iter().filter_map(|key| self.load(key)).collect()
     }
 
     /// Makes it this tab's attempt, so that a reload and Back ask nothing.
-    pub fn choose(&mut self, attempt: &Attempt) {
+    pub(crate) fn choose(&mut self, attempt: &Attempt) {
         // The page's address gains the seed of a practice set, and an embed's does not.
         self.keep_in_tab(&format!("{CHOSEN}{}", attempt.lesson), &attempt.key());
         if !attempt.is_own() {
@@ -164,7 +164,7 @@ impl Store {
     }
 
     /// The key of this tab's attempt at a lesson or an assignment.
-    pub fn chosen(&self, name: &str) -> Option<String> {
+    pub(crate) fn chosen(&self, name: &str) -> Option<String> {
         self.read(Scope::Tab, &format!("{CHOSEN}{name}"))
     }
 }

@@ -3,13 +3,13 @@
 
 use dynamo_core::wire;
 use dynamo_lessons::Lesson;
-use dynamo_sim::Saved;
+use dynamo_sim::history::Saved;
 
 /// A hash of a document's content. Unlike a counter, it cannot be equal for different edits in two tabs.
-pub type Revision = u64;
+pub(crate) type Revision = u64;
 
 /// The revision of a text.
-pub fn revision(text: &str) -> Revision {
+pub(crate) fn revision(text: &str) -> Revision {
     wire::hash(text).0
 }
 

@@ -21,7 +21,7 @@ fn imported_id(old_id: &str, revision: Revision) -> String {
 }
 
 /// The ID that an imported document had in versions 0.2.x.
-pub fn old_id(id: &str) -> Option<&str> {
+pub(crate) fn old_id(id: &str) -> Option<&str> {
     Some(id.split_once('@')?.0)
 }
 
@@ -36,7 +36,7 @@ fn old_ids(names: &[String]) -> impl Iterator<Item = &str> {
 
 impl Library {
     /// The ID of the document that versions 0.2.x have under this ID, as this tab sees it.
-    pub fn id_from_old(&self, old_id: &str) -> Option<String> {
+    pub(crate) fn id_from_old(&self, old_id: &str) -> Option<String> {
         let entry = self.old_unstored(old_id).or_else(|| self.old_stored(old_id))?;
         Some(imported_id(old_id, entry.revision))
     }

@@ -59,7 +59,7 @@ impl Library {
     }
 
     /// Removes a document, unless it has changed since this version.
-    pub fn withdraw(&mut self, version: &Version) {
+    pub(crate) fn withdraw(&mut self, version: &Version) {
         if self.get(&version.id).is_some_and(|it| it.revision == version.revision) {
             self.remove_known_version(version, &self.storage.names(Scope::Browser));
         }

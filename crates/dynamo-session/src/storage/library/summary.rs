@@ -3,8 +3,9 @@
 use dynamo_lessons::{Act, Lesson};
 use dynamo_scene::stage::fitted;
 use dynamo_scene::steps::{Step, lines};
+use dynamo_sim::history::{Place, Saved, Tree};
 use dynamo_sim::script::OperationKind;
-use dynamo_sim::{Command, Place, Saved, Script, Setup, Tree, english};
+use dynamo_sim::{Command, Script, Setup, english};
 
 use super::{Content, Entry, Kind, revision};
 use crate::course::outline::{Role, graded};
@@ -97,7 +98,7 @@ impl Entry {
     }
 
     /// The entry of a file, which is not simulated for it.
-    pub fn of_file(text: &str) -> Entry {
+    pub(crate) fn of_file(text: &str) -> Entry {
         let unreadable = Entry::unreadable(text);
         match unreadable.content() {
             Ok(Content::Lesson(lesson)) => Entry::of_lesson(text, &lesson),

@@ -1,7 +1,7 @@
 //! A document as a file. One with a text of the user's ends in a mark, and opens for editing. Files
 //! without it, such as exports and those of earlier releases, are copied by their first edit.
 
-use dynamo_sim::trace::transcript::RULE;
+use dynamo_sim::transcript::RULE;
 
 use super::Workspace;
 use crate::document::activity::Activity;
@@ -17,7 +17,7 @@ fn marked(text: &str) -> String {
 }
 
 /// The text of a file that opens for editing. Results are stored under its hash, so it is exact.
-pub fn unmarked(text: &str) -> Option<&str> {
+pub(crate) fn unmarked(text: &str) -> Option<&str> {
     text.trim_end().strip_suffix(MARK)
 }
 
@@ -36,7 +36,7 @@ pub fn of_entry(entry: &Entry) -> String {
 impl Workspace {
     /// The state in which a file is open for editing, given the action that shows it. It joins the
     /// library unless it is there already, and never replaces another version.
-    pub fn open_file(&mut self, session: &Session, text: &str, show: Action) -> Session {
+    pub(crate) fn open_file(&mut self, session: &Session, text: &str, show: Action) -> Session {
         if self.last.is_none() {
             return session.reduce(show);
         }

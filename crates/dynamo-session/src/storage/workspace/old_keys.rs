@@ -1,7 +1,7 @@
 //! Imports what earlier releases have stored. Their keys stay, because release directories share the
 //! origin. For the same reason, today's keys have other names: those releases would overwrite them.
 
-use dynamo_sim::{Saved, Tree};
+use dynamo_sim::history::{Saved, Tree};
 
 use super::draft::DRAFT;
 use super::labels::OF_SHOWN;

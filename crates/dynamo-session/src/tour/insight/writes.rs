@@ -1,14 +1,14 @@
 //! What a put, a merge and a handoff have done.
 
-use dynamo_core::{Endpoint, NodeId, Refusal, RequestId, Strictness};
+use dynamo_core::effect::Refusal;
+use dynamo_core::{Endpoint, NodeId, RequestId, Strictness};
 use dynamo_scene::replicas::merged;
 use dynamo_scene::steps::Step;
 use dynamo_scene::words::length;
 use dynamo_sim::account::{Claim, Statement};
-use dynamo_sim::english;
-use dynamo_sim::hold;
 use dynamo_sim::trace::{Access, Ended};
 use dynamo_sim::view::RequestView;
+use dynamo_sim::{english, hold};
 
 use super::{Insight, Scene};
 use crate::commands::proposal::{is_shopping_list, written};

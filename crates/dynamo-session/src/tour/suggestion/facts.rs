@@ -2,9 +2,9 @@
 
 use dynamo_core::{ClientId, Fact, Key, NodeId, RequestId, Versioning, Versions};
 use dynamo_scene::network::reaches;
-use dynamo_sim::trace::{Access, Ended, TraceEvent};
+use dynamo_sim::trace::{Access, Ended, EventId};
 use dynamo_sim::view::RequestView;
-use dynamo_sim::{Command, EventId, View};
+use dynamo_sim::{Command, TraceEvent, View};
 use itertools::Itertools;
 
 use crate::commands::presets::partition::{CLIENTS, Walk};
@@ -14,7 +14,7 @@ use crate::trace::cluster::{self, are_connected, is_running};
 use crate::trace::shared::SharedRun;
 use crate::trace::stops::has_open_requests;
 
-pub struct Facts<'a> {
+pub(crate) struct Facts<'a> {
     pub view: &'a View,
     pub key: &'a Key,
     pub primaries: Vec<NodeId>,
@@ -26,7 +26,7 @@ pub struct Facts<'a> {
 
 // The cluster.
 impl<'a> Facts<'a> {
-    pub fn new(run: &'a SharedRun, view: &'a View, key: &'a Key, chapter: Chapter) -> Self {
+    pub(crate) fn new(run: &'a SharedRun, view: &'a View, key: &'a Key, chapter: Chapter) -> Self {
         Facts {
             view,
             key,
@@ -38,7 +38,7 @@ impl<'a> Facts<'a> {
     }
 
     /// Whether something is about to happen by itself, as in a pause in the middle of a request.
-    pub fn is_unsettled(&self) -> bool {
+    pub(crate) fn is_unsettled(&self) -> bool {
         let view = self.view;
         cluster::is_writing(view)
             || self.is_within_command()
@@ -55,18 +55,18 @@ impl<'a> Facts<'a> {
         last.zip(next).is_some_and(|(last, next)| last.moment.time == next.time)
     }
 
-    pub fn has_network_fault(&self) -> bool {
+    pub(crate) fn has_network_fault(&self) -> bool {
         !self.view.links.cuts.is_empty() || !self.view.links.are_only_cut()
     }
 
     /// The members that are down or paused.
-    pub fn down(&self) -> Vec<NodeId> {
+    pub(crate) fn down(&self) -> Vec<NodeId> {
         let members = self.view.ring.members().iter().map(|it| it.node);
         members.filter(|it| !is_running(self.view, *it)).collect()
     }
 
     /// The larger of R and W.
-    pub fn quorum(&self) -> u8 {
+    pub(crate) fn quorum(&self) -> u8 {
         self.view.settings.quorum.r().max(self.view.settings.quorum.w())
     }
 
@@ -75,17 +75,17 @@ impl<'a> Facts<'a> {
     }
 
     /// Whether a client's gets and puts find a quorum.
-    pub fn can_serve(&self, client: ClientId) -> bool {
+    pub(crate) fn can_serve(&self, client: ClientId) -> bool {
         Walk::of(self.view, self.key).has_quorum(self.quorum(), &|it| self.serves(client, it))
     }
 
     /// Whether a client's put is stored on a fallback.
-    pub fn uses_fallback(&self, client: ClientId) -> bool {
+    pub(crate) fn uses_fallback(&self, client: ClientId) -> bool {
         Walk::of(self.view, self.key).responses(&|it| self.serves(client, it))[1] > 0
     }
 
     /// Whether both clients would be served after a partition.
-    pub fn could_serve_both(&self, partition: &Command) -> bool {
+    pub(crate) fn could_serve_both(&self, partition: &Command) -> bool {
         let mut view = self.view.clone();
         view.links.apply(partition);
         let facts = Facts::new(self.run, &view, self.key, self.chapter);
@@ -93,7 +93,7 @@ impl<'a> Facts<'a> {
     }
 
     /// The start of the current partition, if it has the clients on two sides that can serve them.
-    pub fn usable_partition(&self) -> Option<EventId> {
+    pub(crate) fn usable_partition(&self) -> Option<EventId> {
         let side = |client| self.view.nodes.keys().filter(move |it| self.serves(client, **it));
         let are_apart = side(CLIENTS[0])
             .all(|one| side(CLIENTS[1]).all(|other| !are_connected(self.view, *one, *other)));
@@ -120,7 +120,7 @@ impl Facts<'_> {
     }
 
     /// The versions that no primary within a client's reach has superseded.
-    pub fn latest(&self, client: ClientId) -> Vec<RequestId> {
+    pub(crate) fn latest(&self, client: ClientId) -> Vec<RequestId> {
         self.merged(client).siblings().map(|(_, it)| it.request).sorted_unstable().dedup().collect()
     }
 
@@ -130,25 +130,25 @@ impl Facts<'_> {
     }
 
     /// The primary that a client asks: it saves a hop, and its own response has the latest versions.
-    pub fn coordinator(&self, client: ClientId) -> Option<NodeId> {
+    pub(crate) fn coordinator(&self, client: ClientId) -> Option<NodeId> {
         self.complete_replica(client).or_else(|| self.reachable(client).next())
     }
 
     /// A larger R for a get, if no single replica has all latest versions.
-    pub fn read_quorum(&self, client: ClientId) -> Option<u8> {
+    pub(crate) fn read_quorum(&self, client: ClientId) -> Option<u8> {
         let all = u8::try_from(self.reachable(client).count()).ok()?;
         (all > self.view.settings.quorum.r() && self.complete_replica(client).is_none())
             .then_some(all)
     }
 
     /// A primary that lacks a version which another one has.
-    pub fn stale_replica(&self) -> Option<NodeId> {
+    pub(crate) fn stale_replica(&self) -> Option<NodeId> {
         let (client, all) = (CLIENTS[0], self.merged(CLIENTS[0]));
         self.reachable(client).find(|it| self.replica(*it).is_none_or(|it| !it.includes(&all)))
     }
 
     /// The holders and owners of the hints that contain something new for their owner.
-    pub fn missed_hints(&self) -> impl Iterator<Item = (NodeId, NodeId)> {
+    pub(crate) fn missed_hints(&self) -> impl Iterator<Item = (NodeId, NodeId)> {
         self.view.nodes.iter().flat_map(move |(holder, node)| {
             node.hints().filter_map(move |(owner, key, hint)| {
                 let is_new = self.replica(owner).is_none_or(|it| !it.includes(hint));
@@ -158,7 +158,7 @@ impl Facts<'_> {
     }
 
     /// Whether a client's next put would replace all latest versions within its reach.
-    pub fn is_informed(&self, client: ClientId) -> bool {
+    pub(crate) fn is_informed(&self, client: ClientId) -> bool {
         let (held, all) = (proposal::held(self.view, self.key, client), self.merged(client));
         // The client may hold a newer version, from a replica that it no longer reaches.
         let is_replaced = |put: RequestId| {
@@ -170,7 +170,7 @@ impl Facts<'_> {
     }
 
     /// Whether a put is the last acknowledged one, and on no node that a client reaches.
-    pub fn would_miss(&self, client: ClientId, put: &RequestView) -> bool {
+    pub(crate) fn would_miss(&self, client: ClientId, put: &RequestView) -> bool {
         let has_put = |it: &Versions| it.dot_of(put.started.request).is_some();
         let mut side = self.view.nodes.iter().filter(|(id, _)| self.serves(client, **id));
         self.requests(put.event).all(|it| !is_stored(it))
@@ -183,16 +183,16 @@ impl Facts<'_> {
 // What has happened.
 impl<'a> Facts<'a> {
     /// How many commands of a kind the script has.
-    pub fn commands(&self, is_kind: &dyn Fn(&Command) -> bool) -> usize {
+    pub(crate) fn commands(&self, is_kind: &dyn Fn(&Command) -> bool) -> usize {
         self.run.get().script().lines.iter().filter(|it| is_kind(&it.command)).count()
     }
 
-    pub fn is_handoff_due(&self) -> bool {
+    pub(crate) fn is_handoff_due(&self) -> bool {
         self.chapter == Chapter::Handoff && !self.has_seen_handoff()
     }
 
     /// Whether a strict put would be refused without any effect, and none has failed yet.
-    pub fn would_refuse_strict_put(&self, client: ClientId) -> bool {
+    pub(crate) fn would_refuse_strict_put(&self, client: ClientId) -> bool {
         let Some(node) = self.coordinator(client).and_then(|it| self.view.nodes.get(&it)) else {
             return false;
         };
@@ -200,7 +200,7 @@ impl<'a> Facts<'a> {
         trusted < self.view.settings.quorum.w().into() && self.failures(self.last_crash()) == 0
     }
 
-    pub fn last_crash(&self) -> EventId {
+    pub(crate) fn last_crash(&self) -> EventId {
         let run = self.run.get();
         let is_crash = |id: &EventId| {
             run.trace()
@@ -210,7 +210,7 @@ impl<'a> Facts<'a> {
         self.outages().rfind(is_crash).unwrap_or(EventId(0))
     }
 
-    pub fn has_later_commands(&self) -> bool {
+    pub(crate) fn has_later_commands(&self) -> bool {
         self.run.index().acts.last().is_some_and(|it| it.0 as usize >= self.events)
     }
 
@@ -225,13 +225,13 @@ impl<'a> Facts<'a> {
     }
 
     /// A client's last acknowledged put since an event.
-    pub fn last_write(&self, client: ClientId, since: EventId) -> Option<&'a RequestView> {
+    pub(crate) fn last_write(&self, client: ClientId, since: EventId) -> Option<&'a RequestView> {
         let own = self.requests(since).filter(|it| it.started.request.client == client);
         own.filter(|it| is_stored(it)).max_by_key(|it| it.event)
     }
 
     /// The start of a put that needed every replica and has timed out.
-    pub fn timed_out_put(&self) -> Option<EventId> {
+    pub(crate) fn timed_out_put(&self) -> Option<EventId> {
         let mut all = self
             .requests(EventId(0))
             .filter(|it| usize::from(it.started.needed) == self.primaries.len());
@@ -239,29 +239,29 @@ impl<'a> Facts<'a> {
     }
 
     /// Whether a get has begun since an event.
-    pub fn has_read_since(&self, since: EventId) -> bool {
+    pub(crate) fn has_read_since(&self, since: EventId) -> bool {
         self.requests(since).any(|it| matches!(it.started.access, Access::Get { .. }))
     }
 
     /// How many requests have failed since an event.
-    pub fn failures(&self, since: EventId) -> usize {
+    pub(crate) fn failures(&self, since: EventId) -> usize {
         let ends = self.requests(since).filter_map(|it| it.ended.as_ref());
         ends.filter(|it| matches!(it.1, Ended::Failed(_) | Ended::Unknown(_))).count()
     }
 
-    pub fn has_written_since_crash(&self) -> bool {
+    pub(crate) fn has_written_since_crash(&self) -> bool {
         let since = self.last_crash();
         self.requests(since).any(is_stored) || self.failures(since) > 1
     }
 
-    pub fn has_stale_read(&self, since: EventId) -> bool {
+    pub(crate) fn has_stale_read(&self, since: EventId) -> bool {
         let audit = self.run.audit();
         let mut flags = audit.flags().iter().filter(|it| it.applies_after(self.events));
         flags.any(|it| it.is_stale && it.event > since)
     }
 
     /// Whether a hint that was stored during a crash has been delivered.
-    pub fn has_seen_handoff(&self) -> bool {
+    pub(crate) fn has_seen_handoff(&self) -> bool {
         let (run, mut down, mut hinted) = (self.run.get(), Vec::new(), Vec::new());
         self.outages().filter_map(|it| run.trace().get(it)).any(|record| {
             match &record.event {
@@ -280,7 +280,7 @@ impl<'a> Facts<'a> {
     }
 
     /// The start of the last confirmed put that replaced siblings.
-    pub fn last_merge(&self) -> Option<EventId> {
+    pub(crate) fn last_merge(&self) -> Option<EventId> {
         let is_merge = |it: &RequestView| matches!(&it.started.access, Access::Put { replaces, .. } if replaces.len() > 1);
         self.view
             .requests
@@ -291,13 +291,13 @@ impl<'a> Facts<'a> {
     }
 
     /// Whether there has been a stale read and, unless the last write wins, a merge.
-    pub fn has_seen_conflict(&self) -> bool {
+    pub(crate) fn has_seen_conflict(&self) -> bool {
         self.has_stale_read(EventId(0))
             && (self.last_merge().is_some()
                 || self.view.settings.config.versions == Versioning::Newest)
     }
 
-    pub fn has_seen_data_loss(&self) -> bool {
+    pub(crate) fn has_seen_data_loss(&self) -> bool {
         self.run.index().lossy_starts.iter().any(|(at, _)| *at <= self.view.moment.time)
     }
 }

@@ -3,7 +3,8 @@
 
 use dynamo_core::Strictness;
 use dynamo_sim::script::{OperationKind, Setting};
-use dynamo_sim::{Command, EventId, hold};
+use dynamo_sim::trace::EventId;
+use dynamo_sim::{Command, hold};
 
 use super::facts::Facts;
 use super::{CLIENTS, Mechanism, Step, Suggestion, request};

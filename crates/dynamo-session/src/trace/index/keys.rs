@@ -1,8 +1,9 @@
 //! Finds the key that a record is about.
 
-use dynamo_core::{Fact, Key, Message, Operation, RequestId, Subject};
-use dynamo_sim::trace::{Record, TraceEvent};
-use dynamo_sim::{EventId, Trace};
+use dynamo_core::id::Subject;
+use dynamo_core::{Fact, Key, Message, Operation, RequestId};
+use dynamo_sim::TraceEvent;
+use dynamo_sim::trace::{EventId, Record, Trace};
 
 use super::RunIndex;
 
@@ -80,7 +81,7 @@ impl Reader<'_> {
 }
 
 /// The request that a protocol event is about.
-pub fn request_of(fact: &Fact) -> Option<RequestId> {
+pub(crate) fn request_of(fact: &Fact) -> Option<RequestId> {
     match fact {
         Fact::HandsOn { request, .. }
         | Fact::KnowsAlready { request }

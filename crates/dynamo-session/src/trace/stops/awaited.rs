@@ -49,7 +49,7 @@ impl Awaited {
 
     /// Everything that is unfinished in a state: its requests and, unless they race with a held
     /// message, a recovery and a membership change.
-    pub fn unfinished(view: &View) -> Awaited {
+    pub(crate) fn unfinished(view: &View) -> Awaited {
         let requests = view.clients.keys().filter_map(|it| Some(view.requests.last_of(*it)?.0));
         let mut all = Awaited { requests: requests.collect(), ..Awaited::default() };
         if dynamo_sim::hold::held(view).next().is_none() {

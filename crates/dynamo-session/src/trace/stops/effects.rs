@@ -1,22 +1,23 @@
 //! Follows the effects of commands through a run, which is simulated as far as that takes.
 
-use dynamo_core::{Duration, Fact, NodeId, RequestId, Subject};
-use dynamo_sim::trace::{Record, TraceEvent};
-use dynamo_sim::{Moment, View, hold};
+use dynamo_core::id::Subject;
+use dynamo_core::{Duration, Fact, NodeId, RequestId};
+use dynamo_sim::trace::Record;
+use dynamo_sim::{Moment, TraceEvent, View, hold};
 
 use crate::trace::shared::SharedRun;
 
 /// The effects of a command are over after this long without another one.
-pub const QUIET: Duration = Duration::seconds(1);
+pub(crate) const QUIET: Duration = Duration::seconds(1);
 /// The longest wait for a response or a membership change.
-pub const LONGEST: Duration = Duration::seconds(60);
+pub(crate) const LONGEST: Duration = Duration::seconds(60);
 /// The time that a get needs, including its timeouts.
 const GET: Duration = Duration::millis(300);
 /// The interval at which the state of the cluster is examined.
 const POLL: Duration = Duration::millis(20);
 
 /// The first moment at which a condition holds; `from` if it does not within the given time.
-pub fn first(
+pub(crate) fn first(
     run: &mut SharedRun,
     from: Moment,
     within: Duration,
@@ -35,7 +36,7 @@ pub fn first(
 }
 
 /// When the requests have their responses, and when the last of their messages has been handled.
-pub fn follow_requests(
+pub(crate) fn follow_requests(
     run: &mut SharedRun,
     from: Moment,
     requests: &[RequestId],
@@ -95,7 +96,7 @@ pub fn follow_requests(
 }
 
 /// When a node ends the anti-entropy that it has been told to run; `from` if that takes too long.
-pub fn repaired(run: &mut SharedRun, from: Moment, by: NodeId) -> Moment {
+pub(crate) fn repaired(run: &mut SharedRun, from: Moment, by: NodeId) -> Moment {
     *run = run.clone().known_to(from.time + QUIET);
     let (first, run) = (run.events_at(from), run.get());
     let end = run.trace().iter_from(first).find(|(_, record)| {
@@ -106,7 +107,7 @@ pub fn repaired(run: &mut SharedRun, from: Moment, by: NodeId) -> Moment {
 
 /// Whether a node has just restarted after losing data, and anti-entropy would repair it before
 /// the user could get a key at `end`.
-pub fn hides_data_loss(run: &mut SharedRun, from: Moment, end: Moment) -> bool {
+pub(crate) fn hides_data_loss(run: &mut SharedRun, from: Moment, end: Moment) -> bool {
     *run = run.clone().known_to(end.time + GET);
     let index = run.index();
     let starts =
@@ -120,7 +121,7 @@ pub fn hides_data_loss(run: &mut SharedRun, from: Moment, end: Moment) -> bool {
 }
 
 /// The end of the steps that follow a moment without a pause.
-pub fn last_step(run: &mut SharedRun, mut end: Moment) -> Moment {
+pub(crate) fn last_step(run: &mut SharedRun, mut end: Moment) -> Moment {
     loop {
         *run = run.clone().known_to(end.time + QUIET);
         match run.index().steps.result(end, QUIET) {
@@ -132,7 +133,7 @@ pub fn last_step(run: &mut SharedRun, mut end: Moment) -> Moment {
 
 /// The moment after everything that follows from a line at the same instant, so that a person who
 /// acts while playback is paused sees the effects.
-pub fn instant(run: &SharedRun, line: usize, at: Moment) -> Moment {
+pub(crate) fn instant(run: &SharedRun, line: usize, at: Moment) -> Moment {
     let (acts, run) = (&run.index().acts, run.get());
     let trace = run.trace();
     let applied = acts.iter().find_map(|id| match trace.get(*id)? {

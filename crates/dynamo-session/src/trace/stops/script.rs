@@ -8,7 +8,7 @@ use crate::trace::order::last_command;
 use crate::trace::shared::SharedRun;
 
 /// Where its last step ends, or the time that it names in `until`.
-pub fn end(run: &SharedRun) -> Moment {
+pub(crate) fn end(run: &SharedRun) -> Moment {
     let horizon = Moment::at(run.horizon().min(run.limit()));
     if run.is_partial() || is_endless(run) || run.get().script().until.is_some() {
         return horizon;
@@ -19,7 +19,7 @@ pub fn end(run: &SharedRun) -> Moment {
 }
 
 /// Where all its commands have their results. Endless traffic has none.
-pub fn rest(run: &SharedRun) -> Moment {
+pub(crate) fn rest(run: &SharedRun) -> Moment {
     let last = last_command(run).max(run.start());
     if is_endless(run) {
         let view = run.get().view_at(Moment::end_of(last.time));
@@ -41,6 +41,6 @@ pub fn rest(run: &SharedRun) -> Moment {
 }
 
 /// Whether it leaves traffic without a set end running.
-pub fn is_endless(run: &SharedRun) -> bool {
+pub(crate) fn is_endless(run: &SharedRun) -> bool {
     run.index().loads.is_live(last_command(run))
 }

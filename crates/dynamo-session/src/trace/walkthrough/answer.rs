@@ -1,7 +1,8 @@
 //! How a request ended, and what was special about that, in one sentence.
 
 use dynamo_check::audit::{Discard, Flag};
-use dynamo_core::{Refusal, RequestId, Versioning};
+use dynamo_core::effect::Refusal;
+use dynamo_core::{RequestId, Versioning};
 use dynamo_scene::steps::counted_fallbacks;
 use dynamo_scene::steps::explanation::opening;
 use dynamo_scene::steps::naming::{Naming, Style};

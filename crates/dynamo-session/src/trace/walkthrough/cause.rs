@@ -1,6 +1,6 @@
 //! The opening above the steps: the faults or the setting that decided, and then what followed.
 
-use dynamo_core::Refusal;
+use dynamo_core::effect::Refusal;
 use dynamo_scene::words::{refusal, setback_predicate};
 use dynamo_sim::account::{Cause, Claim, End, Failure, Origin};
 use dynamo_sim::trace::{Doubt, Ended};

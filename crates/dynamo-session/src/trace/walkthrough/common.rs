@@ -1,6 +1,6 @@
 //! The steps that a put and a get have in common.
 
-use dynamo_core::MessageKind::{GetReply, PutReply};
+use dynamo_core::message::MessageKind::{GetReply, PutReply};
 use dynamo_core::{Endpoint, NodeId, Strictness};
 use dynamo_scene::stage::Quorums;
 use dynamo_scene::words::shortened;

@@ -6,8 +6,8 @@ use dynamo_scene::steps::explanation::spread;
 use dynamo_scene::steps::noted;
 use dynamo_scene::steps::writes::{Fate, Write};
 use dynamo_sim::account::{Attempt, Contact};
-use dynamo_sim::trace::Ended;
-use dynamo_sim::{EventId, english};
+use dynamo_sim::english;
+use dynamo_sim::trace::{Ended, EventId};
 
 use super::{Line, State, Step, Writer};
 

@@ -2,12 +2,14 @@
 
 use std::fmt;
 
-use dynamo_core::{Dot, Endpoint, Key, NodeId, Operation, Outcome, RequestId, Versions};
+use dynamo_core::clock::Dot;
+use dynamo_core::{Endpoint, Key, NodeId, Operation, Outcome, RequestId, Versions};
 use dynamo_scene::letters::hue;
 use dynamo_scene::replicas::Notation;
 use dynamo_scene::words::Names;
 use dynamo_sim::account::{Attempt, Claim, Fault, Words};
-use dynamo_sim::{EventId, Trace, TraceEvent, View};
+use dynamo_sim::trace::{EventId, Trace};
+use dynamo_sim::{TraceEvent, View};
 
 use super::{Step, Writer};
 

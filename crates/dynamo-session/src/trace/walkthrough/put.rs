@@ -6,8 +6,8 @@ use std::ops::Range;
 use dynamo_core::{Endpoint, Fact, NodeId, RequestId, Slot, Store, Versioning, Versions};
 use dynamo_scene::stage::Quorums;
 use dynamo_sim::account::End;
-use dynamo_sim::trace::Access;
-use dynamo_sim::{EventId, TraceEvent, english};
+use dynamo_sim::trace::{Access, EventId};
+use dynamo_sim::{TraceEvent, english};
 
 use super::{Line, State, Step, Writer};
 

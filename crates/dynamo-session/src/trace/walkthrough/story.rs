@@ -14,11 +14,12 @@ use dynamo_core::{Key, NodeId, RequestId, Store, Versions};
 use dynamo_scene::ladder::Source;
 use dynamo_scene::steps::explanation::{self, opening};
 use dynamo_scene::steps::naming::{Naming, Style};
-use dynamo_scene::why::{self, Told};
-use dynamo_scene::words::Names;
+use dynamo_scene::words::causes::Told;
+use dynamo_scene::words::{Names, causes};
 use dynamo_sim::account::Origin;
 use dynamo_sim::explain::Question;
-use dynamo_sim::{EventId, Moment, Run, View, english};
+use dynamo_sim::trace::EventId;
+use dynamo_sim::{Moment, Run, View, english};
 
 use super::line::Chips;
 use super::{Line, Part, Picture, State, Step};
@@ -111,7 +112,7 @@ fn tell(shared: &SharedRun, diagnosis: &Diagnosis, focus: Option<&Key>) -> Vec<T
         pick: None,
         because: &[],
     };
-    let mut told = why::told(&source, &diagnosis.steps, Names::of_run(&run));
+    let mut told = causes::told(&source, &diagnosis.steps, Names::of_run(&run));
     for event in told.iter_mut().filter(|event| diagnosis.possible.contains(&event.id)) {
         event.text.insert_str(0, "Possible cause: ");
     }

@@ -1,11 +1,12 @@
 //! No label covers an arrow, a tile or another label, and no arrow passes under a third tile.
 
-use dynamo_scene::shape::{Anchor, Point};
+use dynamo_scene::shape::{Anchor, Item, Point, Shape};
 use dynamo_scene::stage::text_width;
-use dynamo_scene::{Item, Shape, svg};
+use dynamo_scene::svg;
 use dynamo_session::session::Session;
 use dynamo_session::shown::sight::Sight;
-use dynamo_sim::{EventId, View};
+use dynamo_sim::View;
+use dynamo_sim::trace::EventId;
 
 use super::picture::{SIZES, check_at};
 use crate::integration::driver::first_clicks::Visit;

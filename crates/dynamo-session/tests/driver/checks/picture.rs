@@ -3,9 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use dynamo_core::{ClientId, Endpoint, Fact, Key, NodeId};
-use dynamo_scene::Item;
 use dynamo_scene::layout::Size;
 use dynamo_scene::replicas::{latest_request, rows};
+use dynamo_scene::shape::Item;
 use dynamo_scene::words::Names;
 use dynamo_session::session::Session;
 use dynamo_sim::{TraceEvent, View};
@@ -113,8 +113,11 @@ fn check_quorum(session: &Session, view: &View, picture: &Picture) {
 /// No text is small, and nothing covers another part, a boundary or the edge.
 pub fn check_room(picture: &Picture) {
     for item in &picture.items {
-        let size =
-            if let dynamo_scene::Shape::Text { size, .. } = item.shape { size } else { 12.0 };
+        let size = if let dynamo_scene::shape::Shape::Text { size, .. } = item.shape {
+            size
+        } else {
+            12.0
+        };
         assert!(size >= 12.0, "{} has {size} px", item.id);
     }
     let classes = ["node", "client", "region-name", "key-name", "heal", "arrow-plate", "headline"];

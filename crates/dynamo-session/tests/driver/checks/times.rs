@@ -2,7 +2,8 @@
 
 use std::ops::Range;
 
-use dynamo_core::{Fact, Message, Store, Subject, TaskKind};
+use dynamo_core::id::{Subject, TaskKind};
+use dynamo_core::{Fact, Message, Store};
 use dynamo_session::selection::Mode;
 use dynamo_session::session::{Action, Session};
 use dynamo_sim::trace::Access;

@@ -21,7 +21,6 @@ fn split(script: &Script) -> (Vec<Line>, Vec<Line>) {
 impl Tree {
     /// The tree in which one run has this script, and where that run is now. The title, the setup
     /// and the end apply to all runs. `None` if a `when` line differs, which branches can only share.
-    #[doc(hidden)]
     pub fn rewritten(&self, place: Place, script: Script) -> Option<(Tree, Place)> {
         let (old, (wanted, conditional)) = (self.script(place), split(&script));
         if !self.branches.is_empty() && conditional != split(&old).1 {
@@ -68,7 +67,8 @@ impl Tree {
 mod tests {
 
     use super::*;
-    use crate::{Command, Saved, Time};
+    use crate::history::Saved;
+    use crate::{Command, Time};
 
     const TEXT: &str = "dynamo 1\nsetup nodes=5\nat 1s c1.1 put a x\n# Why?\nat 3s c1.2 get a\n\
         branch a at 2s\nat 2s crash n2\nbranch b at 3s of a\nat 3s heal\nbranch c at 0s\nat 0s heal\n";

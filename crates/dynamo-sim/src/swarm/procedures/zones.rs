@@ -1,7 +1,8 @@
 //! Membership changes under local quorums. Each change follows writes that reached as few replicas as
 //! W allows, and their client reads them back while the ranges move.
 
-use dynamo_core::{Change, Duration, Member, NodeId, Quorum, Strategy, Strictness, Zone};
+use dynamo_core::quorum::Quorum;
+use dynamo_core::{Change, Duration, Member, NodeId, Strategy, Strictness, Zone};
 
 use super::{CLIENT, Operator};
 use crate::script::{Command, Cut, Driven, OperationCommand, OperationKind, Setting};

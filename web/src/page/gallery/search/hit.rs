@@ -16,7 +16,7 @@ use crate::state::store::Dispatch;
 /// The number of problems that a hit on a kind of practice opens.
 const PROBLEMS: u8 = 2;
 
-pub fn row(dispatch: &Dispatch, hit: &Hit) -> Html {
+pub(crate) fn row(dispatch: &Dispatch, hit: &Hit) -> Html {
     let quote: Html = hit.quote.iter().map(piece).collect();
     let content = html! {
         <><small>{ source(hit) }</small>{ " " }<b>{ english::capitalized(&hit.title) }</b>{ " " }<span>{ quote }</span></>

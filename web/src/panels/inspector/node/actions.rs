@@ -10,7 +10,7 @@ use crate::kit::prelude::*;
 use crate::parts::{act_button, process_button};
 use crate::state::store::Dispatch;
 
-pub fn actions(
+pub(crate) fn actions(
     shown: &Shown,
     dispatch: &Dispatch,
     id: NodeId,

@@ -1,10 +1,10 @@
 //! What a node believes about the others, why, and where it is wrong.
 
-use dynamo_core::{NodeId, Stage, Timer};
-use dynamo_scene::eyes::{Difference, differences, said};
-use dynamo_scene::members;
+use dynamo_core::membership::Stage;
+use dynamo_core::{NodeId, Timer};
+use dynamo_scene::stage::belief::{Difference, differences, said};
 use dynamo_scene::stage::transfer_caption;
-use dynamo_scene::words::Tone;
+use dynamo_scene::words::{Tone, members};
 use dynamo_session::commands::forms;
 use dynamo_session::session::{Action, Select};
 use dynamo_session::shown::Shown;
@@ -22,7 +22,7 @@ use crate::state::store::Dispatch;
 /// Two rows of tiles. With more peers, only suspected ones get a tile.
 const MOST_TILES: usize = 8;
 
-pub fn beliefs(shown: &Shown, dispatch: &Dispatch, id: NodeId, node: &NodeView) -> Html {
+pub(crate) fn beliefs(shown: &Shown, dispatch: &Dispatch, id: NodeId, node: &NodeView) -> Html {
     let name = shown.view.name(id);
     let mut rows = match node.is_up() {
         true => peers(shown, dispatch, id, node),
@@ -97,7 +97,7 @@ fn errors(shown: &Shown, id: NodeId, node: &NodeView) -> Vec<String> {
 }
 
 /// The membership changes that the node knows, and the ranges that move.
-pub fn membership(shown: &Shown, dispatch: &Dispatch, id: NodeId, node: &NodeView) -> Html {
+pub(crate) fn membership(shown: &Shown, dispatch: &Dispatch, id: NodeId, node: &NodeView) -> Html {
     let (known, name) = (shown.view.membership(id), |node| shown.view.name(node));
     let mut rows: Vec<Html> = Vec::new();
     for (stamp, entry) in known.history.iter() {

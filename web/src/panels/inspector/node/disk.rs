@@ -1,6 +1,7 @@
 //! What a node stores: the key in focus first, then its hints and its other keys.
 
-use dynamo_core::{EngineKind, NodeId, Slot, Store, Versions};
+use dynamo_core::storage::EngineKind;
+use dynamo_core::{NodeId, Slot, Store, Versions};
 use dynamo_session::shown::Shown;
 use dynamo_session::shown::phrase::{Detail, Phrase};
 use dynamo_sim::view::NodeView;
@@ -15,7 +16,7 @@ use crate::state::store::Dispatch;
 /// How many replicas, and how many hints, are listed before "Show all".
 const FEW: usize = 3;
 
-pub fn rows(
+pub(crate) fn rows(
     shown: &Shown,
     dispatch: &Dispatch,
     id: NodeId,

@@ -20,7 +20,7 @@ const PLOT_HEIGHT: f64 = 226.0;
 
 /// The props of [`Answer`].
 #[derive(Properties)]
-pub struct AnswerProps {
+pub(crate) struct AnswerProps {
     pub tuning: Rc<RefCell<Tuning>>,
     /// How many trials are finished.
     pub trials: usize,
@@ -45,7 +45,7 @@ impl PartialEq for AnswerProps {
 
 /// The answer so far.
 #[component]
-pub fn Answer(props: &AnswerProps) -> Html {
+pub(crate) fn Answer(props: &AnswerProps) -> Html {
     let order = use_state_eq(|| 0usize);
     let room = use_node_ref();
     let (width, _) = use_size(&room);

@@ -11,7 +11,7 @@ const VERDICT: usize = 0;
 const CONFIGURATION: usize = 1;
 
 /// `order` is twice the sorted column, plus one if it is descending.
-pub fn table(tuning: &Tuning, order: &UseStateHandle<usize>, opener: &Opener) -> Html {
+pub(crate) fn table(tuning: &Tuning, order: &UseStateHandle<usize>, opener: &Opener) -> Html {
     let percentile = tuning.inputs().text(Input::Percentile);
     let (read, write) = (format!("Read p{percentile}"), format!("Write p{percentile}"));
     let titles = [

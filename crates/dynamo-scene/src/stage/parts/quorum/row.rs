@@ -5,7 +5,7 @@ use crate::pick::Pick;
 use crate::stage::parts::footer::Tally;
 
 impl Quorum {
-    pub fn tally(&self) -> Tally {
+    pub(crate) fn tally(&self) -> Tally {
         let Quorum { letter, needed, state, voters, .. } = self;
         let count = voters.len().max(usize::from(*needed));
         let strict = if self.is_strict { "strict " } else { "" };

@@ -13,7 +13,7 @@ use crate::stage::tiles::content::{Content, Group, Note, State, Style};
 
 impl Tile {
     /// Draws the frame and the name.
-    pub fn paint_frame(&self, items: &mut Vec<Item>) {
+    pub(crate) fn paint_frame(&self, items: &mut Vec<Item>) {
         if self.content.is_card {
             return card::paint_frame(&self.content, self.detail, self.area, items);
         }
@@ -80,7 +80,7 @@ impl Tile {
     }
 
     /// Draws the rest.
-    pub fn paint_body(&self, items: &mut Vec<Item>) {
+    pub(crate) fn paint_body(&self, items: &mut Vec<Item>) {
         let (Content { id, notes, pick, .. }, area) = (&self.content, self.area);
         if self.content.is_card {
             card::paint_line(&self.content, self.detail, area, items);

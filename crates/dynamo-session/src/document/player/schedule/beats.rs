@@ -5,7 +5,8 @@ use std::mem::discriminant;
 use dynamo_core::Duration;
 use dynamo_scene::overview::Hop;
 use dynamo_scene::steps::{Plot, is_takeover, noted};
-use dynamo_sim::{EventId, Moment, View};
+use dynamo_sim::trace::EventId;
+use dynamo_sim::{Moment, View};
 
 use super::entries::{self, Entry, Subject, ends_step};
 use super::features::{Feature, Motion};
@@ -15,7 +16,7 @@ use crate::document::player::reading_time::{reading_time, time_to_read};
 use crate::selection::Mode;
 
 /// The time to recognize a known caption, in milliseconds.
-pub const GLANCE: f64 = 400.0;
+pub(crate) const GLANCE: f64 = 400.0;
 /// The part of a caption's time in which nothing has to move.
 const STILL_SHARE: f64 = 0.1;
 
@@ -242,7 +243,7 @@ impl Beat {
     }
 
     /// Its caption, unless that is its record's.
-    pub fn fixed_caption(&self) -> Option<&str> {
+    pub(crate) fn fixed_caption(&self) -> Option<&str> {
         self.is_fixed.then_some(&self.text)
     }
 
@@ -258,7 +259,7 @@ impl Beat {
     }
 
     /// The real time of its spans, in milliseconds.
-    pub fn motion(&self) -> f64 {
+    pub(crate) fn motion(&self) -> f64 {
         self.spans.iter().map(|span| span.millis).sum()
     }
 
@@ -297,7 +298,7 @@ impl Beat {
     }
 
     /// The moment after some real time and the rate there, unless the beat is over.
-    pub fn at(&self, mut elapsed: f64) -> Option<(Moment, f64)> {
+    pub(crate) fn at(&self, mut elapsed: f64) -> Option<(Moment, f64)> {
         for span in &self.spans {
             if elapsed < span.millis {
                 let rate = span.simulated() / span.millis;

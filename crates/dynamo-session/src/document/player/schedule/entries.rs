@@ -2,7 +2,8 @@
 
 use dynamo_core::Duration;
 use dynamo_scene::steps::{End, Kind, Plot, Steps};
-use dynamo_sim::{EventId, Moment};
+use dynamo_sim::Moment;
+use dynamo_sim::trace::EventId;
 
 use super::Showing;
 use super::highlights::Highlight;
@@ -13,7 +14,7 @@ const READABLE: usize = 10;
 const CROWDED: Duration = Duration::millis(50);
 
 /// Where a caption appears.
-pub struct Entry<'a> {
+pub(crate) struct Entry<'a> {
     pub moment: Moment,
     /// The record that is playing. An author's caption for it replaces any other.
     pub record: Option<EventId>,
@@ -22,7 +23,7 @@ pub struct Entry<'a> {
 
 /// What a caption describes.
 #[derive(Clone, Copy)]
-pub enum Subject<'a> {
+pub(crate) enum Subject<'a> {
     /// The record, as the mode words it.
     Cue,
     /// The state in which a step of a script has left All keys or Gossip.
@@ -39,7 +40,7 @@ impl Entry<'_> {
 }
 
 /// All entries in order. The first is at the start.
-pub fn of<'a>(showing: &Showing<'a>, highlights: &'a [Highlight]) -> Vec<Entry<'a>> {
+pub(crate) fn of<'a>(showing: &Showing<'a>, highlights: &'a [Highlight]) -> Vec<Entry<'a>> {
     let mut entries = automatic(showing, highlights);
     // The last comes first, so that those of one moment end up in their order, before its cues.
     for caption in showing.authored.iter().rev() {
@@ -138,6 +139,6 @@ fn cues<'a>(showing: &Showing<'_>) -> Vec<Entry<'a>> {
 }
 
 /// Whether a record is the last that a step has to tell.
-pub fn ends_step(steps: &Steps, record: EventId) -> bool {
+pub(crate) fn ends_step(steps: &Steps, record: EventId) -> bool {
     steps.step_of(record).is_some_and(|step| step.record == record || step.kind == Kind::Command)
 }

@@ -1,12 +1,13 @@
 //! The motions of a run, and what makes one worth watching.
 
-use dynamo_core::{Message, Store, Subject, TaskKind};
-use dynamo_sim::trace::Access;
-use dynamo_sim::{EventId, Moment, Time, View};
+use dynamo_core::id::{Subject, TaskKind};
+use dynamo_core::{Message, Store};
+use dynamo_sim::trace::{Access, EventId};
+use dynamo_sim::{Moment, Time, View};
 
 /// A motion that the viewer has come to watch.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Feature {
+pub(crate) enum Feature {
     Hint,
     Handoff,
     Repair,
@@ -29,13 +30,13 @@ pub enum Feature {
 
 impl Feature {
     /// Whether it is one of a series, each of which adds to the picture.
-    pub fn is_round(self) -> bool {
+    pub(crate) fn is_round(self) -> bool {
         matches!(self, Feature::Hop | Feature::LostHop | Feature::Level)
     }
 }
 
 /// A message, from its sending until it arrives or is lost.
-pub struct Flight {
+pub(crate) struct Flight {
     pub id: EventId,
     pub start: Moment,
     pub end: Time,
@@ -43,14 +44,14 @@ pub struct Flight {
 
 /// A message in flight, or a timer that is drawn.
 #[derive(Clone)]
-pub struct Motion {
+pub(crate) struct Motion {
     pub start: Time,
     pub end: Time,
     pub feature: Option<Feature>,
 }
 
 /// What makes a write worth watching in any mode that draws it.
-pub fn feature(last: &View, message: &Message, is_conflict: bool) -> Option<Feature> {
+pub(crate) fn feature(last: &View, message: &Message, is_conflict: bool) -> Option<Feature> {
     let write = message.as_write()?;
     match &write.subject {
         Subject::Poll(_) => None,

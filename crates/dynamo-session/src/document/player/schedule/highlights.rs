@@ -12,9 +12,9 @@ use super::Showing;
 use super::features::{Feature, Flight, Motion};
 use crate::selection::Mode;
 use crate::trace::shared::SharedRun;
-pub use trees::is_left_to_trees;
+pub(crate) use trees::is_left_to_trees;
 
-pub struct Highlight {
+pub(crate) struct Highlight {
     pub start: Moment,
     pub end: Time,
     pub feature: Feature,
@@ -24,7 +24,7 @@ pub struct Highlight {
 }
 
 /// The highlights among the flights of a run, in order. They do not overlap.
-pub fn of(showing: &Showing<'_>, run: &SharedRun, flights: &[Flight]) -> Vec<Highlight> {
+pub(crate) fn of(showing: &Showing<'_>, run: &SharedRun, flights: &[Flight]) -> Vec<Highlight> {
     let mut parts = match showing.watched.mode {
         _ if showing.watched.shows_every_step() => return Vec::new(),
         Mode::Key | Mode::Keys => keys::writes(showing, run, flights),
@@ -62,12 +62,12 @@ impl Highlight {
         self.motions.push(Motion { start, end, feature: Some(feature) });
     }
 
-    pub fn contains(&self, time: Time) -> bool {
+    pub(crate) fn contains(&self, time: Time) -> bool {
         (self.start.time..self.end).contains(&time)
     }
 
     /// The moment that represents it: what a round has added, or else a message halfway.
-    pub fn still(&self) -> Moment {
+    pub(crate) fn still(&self) -> Moment {
         if self.feature.is_round() {
             return Moment::at(self.end + Duration::micros(1));
         }

@@ -1,8 +1,10 @@
 //! What moves on the stage, and how much real time that takes without any caption.
 
-use dynamo_core::{Fact, Message, Subject};
+use dynamo_core::id::Subject;
+use dynamo_core::{Fact, Message};
 use dynamo_scene::steps::{Kind, Plot, Steps};
-use dynamo_sim::{EventId, Moment, Time, TraceEvent, hold};
+use dynamo_sim::trace::EventId;
+use dynamo_sim::{Moment, Time, TraceEvent, hold};
 
 use super::features::{Feature, Flight, Motion, feature};
 use super::highlights::{self, Highlight};
@@ -26,7 +28,7 @@ const SCRIPT_GAP: f64 = 250.0;
 
 /// A stretch of the run that plays at one rate.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Span {
+pub(crate) struct Span {
     pub start: Moment,
     pub end: Moment,
     /// Its real time, and the bounds of that. The upper one is zero if nothing moves.
@@ -35,7 +37,7 @@ pub struct Span {
     pub most: f64,
 }
 
-pub struct Motions {
+pub(crate) struct Motions {
     pub all: Vec<Motion>,
     pub highlights: Vec<Highlight>,
     /// Whether they include no timer and no featured message.
@@ -45,7 +47,7 @@ pub struct Motions {
 }
 
 impl Motion {
-    pub fn is_timer(&self) -> bool {
+    pub(crate) fn is_timer(&self) -> bool {
         matches!(self.feature, Some(Feature::Timeout | Feature::HintTimer))
     }
 
@@ -62,7 +64,7 @@ impl Times {
 }
 
 impl Motions {
-    pub fn of(showing: &Showing<'_>) -> Motions {
+    pub(crate) fn of(showing: &Showing<'_>) -> Motions {
         let mut motions =
             Motions { all: Vec::new(), highlights: Vec::new(), is_healthy: true, detours: 0 };
         for (index, run) in showing.runs.iter().enumerate() {
@@ -136,7 +138,7 @@ impl Motions {
     }
 
     /// The spans between two moments, of which there is at least one.
-    pub fn spans(&self, showing: &Showing<'_>, start: Moment, end: Moment) -> Vec<Span> {
+    pub(crate) fn spans(&self, showing: &Showing<'_>, start: Moment, end: Moment) -> Vec<Span> {
         let mut spans = self.unlimited_spans(showing, start, end);
         for highlight in self.highlights.iter().filter(|it| it.start < end && start.time < it.end) {
             let whole = self.unlimited_spans(showing, highlight.start, Moment::at(highlight.end));
@@ -182,7 +184,7 @@ impl Motions {
 
 impl Span {
     /// Its simulation time, in milliseconds.
-    pub fn simulated(&self) -> f64 {
+    pub(crate) fn simulated(&self) -> f64 {
         millis(self.start.time, self.end.time)
     }
 }

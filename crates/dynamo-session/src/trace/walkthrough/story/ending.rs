@@ -7,7 +7,8 @@ use dynamo_scene::stage::Counted;
 use dynamo_scene::steps::naming::{Naming, Style};
 use dynamo_sim::account::{Account, Attempt, Contact};
 use dynamo_sim::explain::Question;
-use dynamo_sim::{EventId, Moment, english};
+use dynamo_sim::trace::EventId;
+use dynamo_sim::{Moment, english};
 
 use super::{Author, sentence};
 use crate::trace::walkthrough::{Line, Step};

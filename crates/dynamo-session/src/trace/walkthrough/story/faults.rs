@@ -1,11 +1,12 @@
 //! The steps of a story that are no request: faults, their ends, and what the cluster does by itself.
 
 use dynamo_check::audit::Flag;
-use dynamo_core::{Endpoint, NodeId, RequestId, Subject, TaskKind};
+use dynamo_core::id::{Subject, TaskKind};
+use dynamo_core::{Endpoint, NodeId, RequestId};
 use dynamo_scene::steps::writes::{Fate, Write};
 use dynamo_sim::script::{Cut, FaultKind};
-use dynamo_sim::trace::Access;
-use dynamo_sim::{Command, EventId, TraceEvent, View, english};
+use dynamo_sim::trace::{Access, EventId};
+use dynamo_sim::{Command, TraceEvent, View, english};
 
 use super::plot::{Event, Kind};
 use super::{Author, holders};

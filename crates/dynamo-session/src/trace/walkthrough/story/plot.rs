@@ -2,13 +2,14 @@
 
 use dynamo_check::audit::Anomaly;
 use dynamo_check::diagnosis::Ground;
-use dynamo_core::{NodeId, Operation, Outcome, Removal, RequestId};
+use dynamo_core::storage::Removal;
+use dynamo_core::{NodeId, Operation, Outcome, RequestId};
 use dynamo_scene::steps::explanation::opening;
 use dynamo_scene::steps::writes::{Fate, Write};
 use dynamo_sim::explain::Question;
 use dynamo_sim::script::{FaultChange, FaultKind};
-use dynamo_sim::trace::{Access, DiskFault, Ended};
-use dynamo_sim::{Command, EventId, TraceEvent};
+use dynamo_sim::trace::{Access, DiskFault, Ended, EventId};
+use dynamo_sim::{Command, TraceEvent};
 use itertools::Itertools;
 
 use super::{Author, puts_in};

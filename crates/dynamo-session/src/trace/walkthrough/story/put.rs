@@ -1,12 +1,13 @@
 //! The step of a put in a story: its version, the nodes that store it, and its outcome.
 
-use dynamo_core::{Replica, RequestId};
+use dynamo_core::RequestId;
+use dynamo_core::ring::Replica;
 use dynamo_scene::stage::Counted;
 use dynamo_scene::steps::counted_fallbacks;
 use dynamo_scene::words::setback_predicate;
+use dynamo_sim::Moment;
 use dynamo_sim::account::Account;
-use dynamo_sim::trace::Ended;
-use dynamo_sim::{EventId, Moment};
+use dynamo_sim::trace::{Ended, EventId};
 
 use super::{Author, holders, puts_in};
 use crate::trace::walkthrough::{Line, Step, Writer};

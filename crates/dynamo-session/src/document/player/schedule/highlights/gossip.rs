@@ -10,7 +10,7 @@ use crate::trace::shared::SharedRun;
 const MOST_NAMED: usize = 8;
 
 /// One highlight for each group of overlapping hops that the stage draws.
-pub fn hops(showing: &Showing<'_>, run: &SharedRun) -> Vec<Highlight> {
+pub(crate) fn hops(showing: &Showing<'_>, run: &SharedRun) -> Vec<Highlight> {
     let mut in_order: Vec<Hop> = Vec::new();
     for hop in run.index().chronicle.hops() {
         if showing.start < hop.end && hop.end <= showing.end {
@@ -55,7 +55,11 @@ pub fn hops(showing: &Showing<'_>, run: &SharedRun) -> Vec<Highlight> {
 }
 
 /// The unanswered messages to the node that the stage is about, with their timers, and its replies.
-pub fn evidence(showing: &Showing<'_>, run: &SharedRun, flights: &[Flight]) -> Vec<Highlight> {
+pub(crate) fn evidence(
+    showing: &Showing<'_>,
+    run: &SharedRun,
+    flights: &[Flight],
+) -> Vec<Highlight> {
     let (index, played) = (run.index(), run.get());
     let mut cursor = played.cursor();
     let highlight = |flight: &Flight| {

@@ -1,6 +1,7 @@
 //! The keys that move: in All keys every write that is drawn, and beside the Merkle view a batch.
 
-use dynamo_core::{Endpoint, Subject};
+use dynamo_core::Endpoint;
+use dynamo_core::id::Subject;
 use dynamo_scene::gossip;
 use dynamo_scene::overview::is_new_to;
 use dynamo_scene::steps::Kind;
@@ -15,7 +16,7 @@ use crate::trace::shared::SharedRun;
 const BATCH: usize = 3;
 
 /// One highlight for each message. Their captions have no counts, which would change meanwhile.
-pub fn writes(showing: &Showing<'_>, run: &SharedRun, flights: &[Flight]) -> Vec<Highlight> {
+pub(crate) fn writes(showing: &Showing<'_>, run: &SharedRun, flights: &[Flight]) -> Vec<Highlight> {
     let played = run.get();
     let mut cursor = played.cursor();
     let highlight = |flight: &Flight| {

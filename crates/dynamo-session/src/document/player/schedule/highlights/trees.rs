@@ -1,7 +1,9 @@
 //! In the Merkle view: the levels of one search of each repair. Equal roots and the other searches
 //! are not drawn.
 
-use dynamo_core::{Message, MessageKind, Subject, TaskKind};
+use dynamo_core::Message;
+use dynamo_core::id::{Subject, TaskKind};
+use dynamo_core::message::MessageKind;
 use dynamo_scene::steps::Repair;
 use dynamo_scene::words::Names;
 
@@ -9,14 +11,14 @@ use super::{Feature, Flight, Highlight, Showing};
 use crate::trace::shared::SharedRun;
 
 /// Whether a message belongs to anti-entropy, and the Merkle view decides how long that takes.
-pub fn is_left_to_trees(showing: &Showing<'_>, message: &Message) -> bool {
+pub(crate) fn is_left_to_trees(showing: &Showing<'_>, message: &Message) -> bool {
     showing.watched.has_trees
         && (matches!(message, Message::Compare(_) | Message::Hashes(_))
             || matches!(message.subject(), Subject::Task(task) if matches!(task.kind, TaskKind::Repair { .. })))
 }
 
 /// One highlight for each message of the searches that are drawn.
-pub fn levels(showing: &Showing<'_>, run: &SharedRun, flights: &[Flight]) -> Vec<Highlight> {
+pub(crate) fn levels(showing: &Showing<'_>, run: &SharedRun, flights: &[Flight]) -> Vec<Highlight> {
     let (index, played) = (run.index(), run.get());
     let names = Names::of_setup(&played.script().setup);
     let commands_before = |search: &Repair| index.acts.partition_point(|act| *act < search.id);

@@ -3,10 +3,11 @@
 //! exchanges between two nodes whose trees are equal.
 
 use dynamo_core::collections::Set;
-use dynamo_core::node::sync::{ExchangeEnd, Found, Places};
-use dynamo_core::{
-    Endpoint, Fact, Message, MessageKind, NodeId, Operation, Outcome, Removal, TaskKind,
-};
+use dynamo_core::fact::ExchangeEnd;
+use dynamo_core::id::TaskKind;
+use dynamo_core::message::{Found, MessageKind, Places};
+use dynamo_core::storage::Removal;
+use dynamo_core::{Endpoint, Fact, Message, NodeId, Operation, Outcome};
 
 use crate::script::Command;
 use crate::time::Time;

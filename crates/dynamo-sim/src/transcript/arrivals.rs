@@ -19,7 +19,7 @@ impl Arrival {
     }
 
     /// Those of all messages, in order. One pass replaces a search through the flight of each.
-    pub fn all(trace: &Trace) -> Vec<Self> {
+    pub(crate) fn all(trace: &Trace) -> Vec<Self> {
         let mut all = Vec::new();
         trace.show(0, trace.len(), |id, record| match record.event {
             TraceEvent::MessageSent { due, .. } | TraceEvent::MessageCopied { due, .. } => {
@@ -38,7 +38,7 @@ impl Arrival {
     }
 
     /// That of one message, from the known ones or else from the trace.
-    pub fn of(sent: EventId, due: Time, known: &[Self], trace: &Trace) -> Self {
+    pub(crate) fn of(sent: EventId, due: Time, known: &[Self], trace: &Trace) -> Self {
         if let Ok(index) = known.binary_search_by_key(&sent, |it| it.sent) {
             return known[index];
         }
@@ -66,7 +66,7 @@ impl Arrival {
         true
     }
 
-    pub fn note(self) -> String {
+    pub(crate) fn note(self) -> String {
         match self.end {
             Some((time, None)) => format!("arrives {}", millis(time)),
             Some((time, Some(why))) => format!("lost {}, {}", millis(time), loss(why)),

@@ -2,23 +2,20 @@
 
 use std::fmt::Display;
 
-use dynamo_core::membership::Entry;
+use dynamo_core::id::{Subject, Task, TaskKind};
+use dynamo_core::membership::{Entry, Stage, Stamp};
 use dynamo_core::merkle::Path;
-use dynamo_core::node::get::GetOutcome;
-use dynamo_core::node::put::PutOutcome;
-use dynamo_core::node::sync::{Found, Places};
-use dynamo_core::{
-    ContextToken, History, Message, NotFound, Stage, Stamp, Subject, Task, TaskKind,
-};
+use dynamo_core::message::{Found, GetOutcome, Places, PutOutcome};
+use dynamo_core::{ContextToken, History, Message, NotFound};
 
 use super::events::RowWriter;
 use super::facts::place;
 use super::reasons::refusal;
+use super::unknown_outcome;
 use crate::english;
-use crate::trace::transcript::reasons::unknown_outcome;
 
 impl RowWriter<'_> {
-    pub fn message(&self, message: &Message) -> String {
+    pub(crate) fn message(&self, message: &Message) -> String {
         let names = self.names;
         let fastest = |token| names.nodes(&fastest(token));
         match message {

@@ -8,8 +8,8 @@ use dynamo_core::Endpoint;
 use dynamo_core::collections::Map;
 
 use crate::time::Time;
-use crate::trace::transcript::rows;
 use crate::trace::{EventId, Record, Trace, TraceEvent};
+use crate::transcript::rows;
 
 /// What an event looks like, as ShiViz wants to be told.
 const PARSER: &str = r"(?<host>\S*) (?<clock>{.*})\n(?<event>.*)";

@@ -2,11 +2,10 @@
 
 use std::fmt::Display;
 
+use dynamo_core::clock::{Actor, CausalContext, Dot, VectorClock};
 use dynamo_core::collections::Map;
-use dynamo_core::{
-    Actor, CausalContext, Dot, Key, Mark, NodeId, Operation, Outcome, Shared, Sibling, VectorClock,
-    Versions,
-};
+use dynamo_core::versions::Mark;
+use dynamo_core::{Key, NodeId, Operation, Outcome, Shared, Sibling, Versions};
 
 use super::unfinished::Unfinished;
 use crate::script::{Command, Setup};

@@ -1,7 +1,7 @@
 //! The row of each kind of event.
 
-use dynamo_core::storage::Content;
-use dynamo_core::{Endpoint, NodeId, Operation, Outcome, Recovery, Removal};
+use dynamo_core::storage::{Content, Recovery, Removal};
+use dynamo_core::{Endpoint, NodeId, Operation, Outcome};
 
 use super::arrivals::Arrival;
 use super::dot_names::DotNames;
@@ -52,7 +52,7 @@ impl RowWriter<'_> {
     }
 
     /// Who, what and the note.
-    pub fn cells(&self, id: EventId, record: &Record) -> Option<Cells> {
+    pub(crate) fn cells(&self, id: EventId, record: &Record) -> Option<Cells> {
         Some(match &record.event {
             TraceEvent::CommandApplied { command, .. } => {
                 (">".into(), self.names.command(command), self.remark(record).unwrap_or_default())

@@ -2,10 +2,11 @@
 
 use std::fmt::Display;
 
-use dynamo_core::node::sync::ExchangeEnd;
-use dynamo_core::{
-    CoordinatorChoice, Endpoint, Fact, Replica, RequestId, Slot, Store, Subject, TaskKind,
-};
+use dynamo_core::config::CoordinatorChoice;
+use dynamo_core::fact::ExchangeEnd;
+use dynamo_core::id::{Subject, TaskKind};
+use dynamo_core::ring::Replica;
+use dynamo_core::{Endpoint, Fact, RequestId, Slot, Store};
 
 use super::dot_names::DotNames;
 use super::reasons::{bad_change, refusal};

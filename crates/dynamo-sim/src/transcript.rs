@@ -11,12 +11,12 @@ mod unfinished;
 
 use std::fmt::{self, Write};
 
-use super::idle::idle;
-use super::timeouts::Warnings;
-use super::{EventId, Trace};
 use crate::script::{Quoted, Script};
 pub use crate::time::millis;
 use crate::time::{Moment, Time};
+use crate::trace::idle::idle;
+use crate::trace::timeouts::Warnings;
+use crate::trace::{EventId, Trace};
 use arrivals::Arrival;
 pub use dot_names::DotNames;
 use events::RowWriter;

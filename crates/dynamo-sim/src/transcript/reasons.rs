@@ -3,7 +3,9 @@
 use std::fmt;
 use std::fmt::Display;
 
-use dynamo_core::{BadChange, BadContext, Refusal, Value};
+use dynamo_core::effect::Refusal;
+use dynamo_core::wire::BadContext;
+use dynamo_core::{BadChange, Value};
 
 use crate::trace::{Doubt, Ended, Loss, Refused};
 
