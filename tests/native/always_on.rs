@@ -2,11 +2,11 @@
 
 use std::fmt::Write;
 
+use dynamo_analysis::account::Account;
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::id::Subject;
 use dynamo_core::message::MessageKind;
 use dynamo_core::{Endpoint, Fact, Key, RequestId};
-use dynamo_sim::account::Account;
 use dynamo_sim::chance::Seed;
 use dynamo_sim::trace::{Access, Ended, Started};
 use dynamo_sim::{Moment, Run, Time, TraceEvent, swarm};

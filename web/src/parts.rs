@@ -9,16 +9,16 @@ mod value;
 
 use std::fmt::Display;
 
+use dynamo_analysis::causality::Question;
+use dynamo_analysis::letters::hue;
+use dynamo_analysis::pick::Pick;
+use dynamo_analysis::replicas::{Notation, merged};
 use dynamo_core::{Key, NodeId, RequestId, Versions};
-use dynamo_scene::excerpt;
-use dynamo_scene::letters::hue;
-use dynamo_scene::pick::Pick;
-use dynamo_scene::replicas::{Notation, merged};
-use dynamo_scene::words::instant;
+use dynamo_explain::excerpt;
 use dynamo_session::session::{Action, Explain, Select};
 use dynamo_session::shown::Shown;
 use dynamo_session::shown::phrase::{Part, Phrase};
-use dynamo_sim::explain::Question;
+use dynamo_sim::english::instant;
 use dynamo_sim::{Command, Time};
 use itertools::Itertools;
 use yew::prelude::*;

@@ -20,9 +20,10 @@ mod zoom;
 
 use std::rc::Rc;
 
-use dynamo_scene::compare::{self, Aspect};
+use dynamo_analysis::compare::Aspect;
+use dynamo_analysis::pick::Pick;
+use dynamo_scene::difference_marks::marks;
 use dynamo_scene::layout::Size;
-use dynamo_scene::pick::Pick;
 use dynamo_session::selection::Mode;
 use dynamo_session::shown::sight::{Frame, Sight};
 use dynamo_sim::{Command, View};
@@ -147,7 +148,7 @@ fn differences(sight: &Sight, size: Size, aspects: &[Aspect]) -> Html {
     if aspects.is_empty() || sight.mode != Mode::Key {
         return Html::default();
     }
-    compare::marks(&sight.view, size, aspects).iter().map(element).collect()
+    marks(&sight.view, size, aspects).iter().map(element).collect()
 }
 
 /// The whole stage in a sentence, for screen readers.

@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 use std::rc::Rc;
 
-use dynamo_scene::overview::Mode;
+use dynamo_analysis::overview::Mode;
 use dynamo_session::shown::Shown;
 use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::Moment;

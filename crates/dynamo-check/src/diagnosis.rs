@@ -10,11 +10,11 @@ pub mod grounds;
 mod results;
 mod symptom;
 
+use dynamo_analysis::account::Account;
+use dynamo_analysis::causality::{Question, Step, explain};
 use dynamo_core::id::Subject;
 use dynamo_core::ring::Replica;
 use dynamo_core::{Endpoint, NodeId, RequestId};
-use dynamo_sim::account::Account;
-use dynamo_sim::explain::{Question, Step, explain};
 use dynamo_sim::trace::EventId;
 use dynamo_sim::{Run, View, english};
 

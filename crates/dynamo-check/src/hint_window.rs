@@ -1,6 +1,6 @@
 //! A warning about puts that failed because of `max-hint-window`, which no transcript row shows.
 
-use dynamo_sim::account::{Account, Claim};
+use dynamo_analysis::account::{Account, Claim};
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{Moment, Run};
 

@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use clap::error::{ContextKind, ContextValue};
-use dynamo_scene::words::command_help;
+use dynamo_explain::phrases::command_help;
 use dynamo_sim::Setup;
 use dynamo_sim::script::{
     COMMANDS, FIELDS, REQUEST_EXAMPLES, SETTINGS, SettingGroup, SettingSpec, standard_term,

@@ -3,10 +3,10 @@
 pub mod chart;
 pub mod variant;
 
+use dynamo_analysis::inspect::cost::TARGET;
 use dynamo_check::audit::health::{Band, Health, Outcome, Response};
 use dynamo_core::Duration;
-use dynamo_scene::inspect::cost::TARGET;
-use dynamo_scene::words::instant;
+use dynamo_sim::english::instant;
 use dynamo_sim::trace::{EventId, Trace};
 use dynamo_sim::view::requests::Completed;
 use dynamo_sim::{Run, Time, View};

@@ -1,11 +1,11 @@
 //! The root causes that "Why?" starts with.
 
+use dynamo_analysis::causality::Question;
 use dynamo_check::audit::Audit;
 use dynamo_check::diagnosis::{Diagnosis, diagnose};
 use dynamo_core::{Key, NodeId, RequestId, Versioning};
 use dynamo_lab::goal::Goal;
 use dynamo_lab::search::{CounterexampleSearch, SearchStatus};
-use dynamo_sim::explain::Question;
 use dynamo_sim::swarm::{FaultKind, PutMix, script_with};
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{Moment, Run, Setup, Time, TraceEvent};

@@ -3,9 +3,8 @@
 
 use std::ops::Range;
 
-use dynamo_scene::json::{
-    self, Entry, Matched, Matching, Notation, canonical, syntax_error, unquoted,
-};
+use dynamo_merge::json;
+use dynamo_merge::json::{Entry, Matched, Matching, Notation, canonical, syntax_error, unquoted};
 
 /// Values that are nested deeper are compared as a whole.
 const DEEPEST: usize = 8;

@@ -1,8 +1,8 @@
 //! The live view that a step shows beside the ring. The first line of its block names the view, and
 //! each further line is an option. A block that only sets the mode of the stage needs no view.
 
+use dynamo_analysis::overview::Mode;
 use dynamo_core::Versioning;
-use dynamo_scene::overview::Mode;
 use dynamo_sim::{Command, Script};
 
 use crate::{Lesson, Tab};

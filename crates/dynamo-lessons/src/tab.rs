@@ -1,6 +1,6 @@
 //! The views beside the stage. Each mode of the stage has its own.
 
-use dynamo_scene::overview::Mode;
+use dynamo_analysis::overview::Mode;
 
 /// A view beside the stage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,7 +1,7 @@
 //! Trial attempts: variations of an exercise's solution that show its author what the goal accepts.
 
+use dynamo_analysis::letters::{Letters, letter};
 use dynamo_core::{ClientId, Duration, Endpoint, RequestId};
-use dynamo_scene::letters::{Letters, letter};
 use dynamo_sim::script::{
     ContextChoice, Cut, Line, MessageFault, OperationCommand, OperationKind, Trigger,
 };

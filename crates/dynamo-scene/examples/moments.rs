@@ -8,8 +8,8 @@ use std::error::Error;
 use std::path::Path;
 use std::{env, fs};
 
+use dynamo_analysis::pick::Pick;
 use dynamo_core::{Key, NodeId};
-use dynamo_scene::pick::Pick;
 use dynamo_scene::stage::Drawing;
 use dynamo_scene::{STYLE, svg};
 use dynamo_sim::history::PickName;

@@ -10,14 +10,13 @@ mod paint;
 mod read;
 mod rungs;
 
+use dynamo_analysis::pick::Pick;
 use dynamo_sim::trace::EventId;
 
-pub use crate::words::Source;
 pub use page::Page;
 pub use paint::Context;
 pub use read::{Events, Scope};
 
-use crate::pick::Pick;
 use crate::shape::Point;
 
 /// Something in the picture that leads to a moment.

@@ -21,6 +21,7 @@ mod route;
 mod seats;
 pub(crate) mod way;
 
+use dynamo_analysis::overview::Mode;
 use dynamo_core::collections::{Map, map};
 use std::f64::consts::TAU;
 
@@ -28,7 +29,6 @@ use dynamo_core::ring::Position;
 use dynamo_core::{ClientId, NodeId};
 use dynamo_sim::View;
 
-use crate::overview::Mode;
 use crate::shape::{Point, number, place};
 use area::Area;
 use detail::Detail;

@@ -37,50 +37,23 @@ mod canvas;
 #[doc(hidden)]
 pub mod chart;
 #[doc(hidden)]
-pub mod compare;
-#[doc(hidden)]
-pub mod condition;
-#[doc(hidden)]
-pub mod excerpt;
+pub mod difference_marks;
 #[doc(hidden)]
 pub mod film;
-#[doc(hidden)]
-pub mod gossip;
-#[doc(hidden)]
-pub mod inspect;
-#[doc(hidden)]
-pub mod json;
 #[doc(hidden)]
 pub mod ladder;
 #[doc(hidden)]
 pub mod layout;
-#[doc(hidden)]
-pub mod letters;
 mod mark;
 #[doc(hidden)]
-pub mod network;
-#[doc(hidden)]
-pub mod overview;
-#[doc(hidden)]
 pub mod palette;
-mod phrases;
-#[doc(hidden)]
-pub mod pick;
-#[doc(hidden)]
-pub mod replicas;
-mod request;
 #[doc(hidden)]
 pub mod search;
 #[doc(hidden)]
 pub mod shape;
 #[doc(hidden)]
 pub mod stage;
-#[doc(hidden)]
-pub mod steps;
 pub mod svg;
-mod wait;
-#[doc(hidden)]
-pub mod words;
 
 pub use stage::stage;
 

@@ -2,9 +2,10 @@
 //! stored copy is; anything else is a small disc with a sign: a question, yes, no. The talk that
 //! goes on for ever is a dot.
 
+use dynamo_analysis::hint_owner::hint_owner;
 use dynamo_core::id::{Subject, TaskKind};
 use dynamo_core::message::{GetOutcome, MessageKind, PutOutcome};
-use dynamo_core::{Message, NodeId, Store};
+use dynamo_core::{Message, NodeId};
 
 use crate::shape::{Point, Shape, number, place};
 
@@ -91,28 +92,7 @@ pub(crate) fn question(at: Point, half: f64) -> String {
     )
 }
 
-/// Whom a message's content belongs to, if it is a hint: on its way to the fallback that keeps it,
-/// or home to its owner.
-pub(crate) fn hint_owner(message: &Message) -> Option<NodeId> {
-    let write = message.as_write()?;
-    match (&write.slot.store, &write.subject) {
-        (Store::Hints(owner), _) => Some(*owner),
-        (Store::Main, Subject::Task(task)) => match &task.kind {
-            TaskKind::Handoff { owner, .. } => Some(*owner),
-            TaskKind::Return { to, .. } | TaskKind::Transfer { to, .. } => Some(*to),
-            TaskKind::Probe(_)
-            | TaskKind::Heartbeat(_)
-            | TaskKind::Reap(_)
-            | TaskKind::Exchange(_)
-            | TaskKind::Repair { .. }
-            | TaskKind::Gossip(_)
-            | TaskKind::Ranges(_) => None,
-        },
-        (Store::Main, Subject::Request(_) | Subject::Poll(_)) => None,
-    }
-}
-
-/// The same without range transfers, which the stage draws as ordinary writes.
+/// Its [`hint_owner`] without range transfers, which the stage draws as ordinary writes.
 pub(crate) fn drawn_hint(message: &Message) -> Option<NodeId> {
     match &message.as_write()?.subject {
         Subject::Task(task)

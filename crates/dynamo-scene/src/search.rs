@@ -4,17 +4,16 @@
 mod paint;
 mod spacing;
 
+use dynamo_analysis::inspect::exchange::Exchange;
 use dynamo_core::fact::ExchangeEnd;
 use dynamo_core::merkle::{Below, FAN_OUT, Path, Tree};
 use dynamo_core::message::{Compare, Found, Hashes, Places};
 use dynamo_core::wire::Hash;
 use dynamo_core::{Fact, Key, Message, NodeId, Versions};
+use dynamo_explain::phrases::text::key_words;
+use dynamo_explain::steps::writes::Write;
 use dynamo_sim::trace::EventId;
 use dynamo_sim::{Moment, Run, TraceEvent, View, english};
-
-use crate::inspect::exchange::Exchange;
-use crate::phrases::key_words;
-use crate::steps::writes::Write;
 
 /// A comparison of two nodes' trees, along the path to one key.
 pub struct Search {

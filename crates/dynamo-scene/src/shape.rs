@@ -1,6 +1,6 @@
 //! The shapes that a scene is made of, each with a stable id, and how numbers are written.
 
-use crate::pick::Pick;
+use dynamo_analysis::pick::Pick;
 
 /// A place in the scene: x to the right, y down.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]

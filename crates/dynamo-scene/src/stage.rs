@@ -36,15 +36,16 @@ mod waiting;
 
 use std::cell::OnceCell;
 
+use dynamo_analysis::overview::Overview;
+use dynamo_analysis::pick::Pick;
+use dynamo_analysis::quorums::Quorums;
+use dynamo_analysis::wait::Wait;
 use dynamo_core::{Key, NodeId, RequestId};
 use dynamo_sim::View;
 
 use crate::layout::Size;
 use crate::layout::plan::Plan;
-use crate::overview::Overview;
-use crate::pick::Pick;
 use crate::shape::Item;
-use crate::wait::Wait;
 use board::Board;
 use overview::spokes::Spokes;
 use parts::chip::Texts;
@@ -58,7 +59,6 @@ pub use messages::crowd::{in_crowd, is_crowd};
 pub use messages::held::{GET_THROUGH, RELEASE, behind_held};
 pub use messages::transfers::transfer_caption;
 pub use parts::belief;
-pub use parts::quorum::{Counted, Quorums, counted};
 pub use parts::symbols::{SYMBOL, symbol};
 pub use parts::text::{fitted, text_width};
 pub use parts::trail::Trail;

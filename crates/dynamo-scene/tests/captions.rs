@@ -1,11 +1,13 @@
 //! Captions, explanations and the message diagram: display names, quorums and membership changes.
 
-use dynamo_scene::ladder::{Context, Events, Scope, Source};
-use dynamo_scene::letters::Letters;
+use dynamo_analysis::causality::{Question, explain};
+use dynamo_analysis::letters::Letters;
+use dynamo_explain::causes;
+use dynamo_explain::label::record_label;
+use dynamo_explain::phrases::Names;
+use dynamo_explain::source::Source;
+use dynamo_scene::ladder::{Context, Events, Scope};
 use dynamo_scene::shape::Shape;
-use dynamo_scene::words::label::record_label;
-use dynamo_scene::words::{Names, causes};
-use dynamo_sim::explain::{Question, explain};
 use dynamo_sim::{Moment, Run, Script, TraceEvent};
 
 /// Every caption, the explanation of every result, and the text of a message diagram.

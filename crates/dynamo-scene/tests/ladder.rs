@@ -1,11 +1,12 @@
 //! The message diagram draws what the trace says.
 
+use dynamo_analysis::letters::Letters;
+use dynamo_analysis::pick::Pick;
 use dynamo_core::storage::EngineKind;
 use dynamo_core::{ClientId, Key, NodeId, RequestId};
-use dynamo_scene::ladder::{Context, Events, Page, Scope, Source};
-use dynamo_scene::letters::Letters;
-use dynamo_scene::pick::Pick;
-use dynamo_scene::words::Names;
+use dynamo_explain::phrases::Names;
+use dynamo_explain::source::Source;
+use dynamo_scene::ladder::{Context, Events, Page, Scope};
 use dynamo_sim::trace::EventId;
 use dynamo_sim::{Moment, Run, TraceEvent};
 

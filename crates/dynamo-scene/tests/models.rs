@@ -1,10 +1,10 @@
 //! The replica table, labelled clocks, gossip progress and node colours.
 
+use dynamo_analysis::gossip::Phase;
+use dynamo_analysis::inspect::history::History;
+use dynamo_analysis::{gossip, replicas};
 use dynamo_core::{Key, NodeId};
-use dynamo_scene::gossip::{self, Phase};
-use dynamo_scene::inspect::history::History;
 use dynamo_scene::palette::node_class;
-use dynamo_scene::replicas;
 use dynamo_sim::{Moment, Run, Time, View};
 use expect_test::expect;
 
@@ -156,7 +156,7 @@ fn a_put_that_was_coordinated_twice_leaves_no_gap_in_later_clocks() {
     let view = run.view_at(dynamo_sim::Moment::at(run.known_until()));
     let key = dynamo_core::Key::new("cart").expect("a key");
     assert_eq!(view.dot_events[&key].len(), 4);
-    let versions = dynamo_scene::replicas::rows(&view, &key).remove(0).versions;
+    let versions = dynamo_analysis::replicas::rows(&view, &key).remove(0).versions;
     let of_n1: Vec<_> = versions.iter().map(|it| it.clock.entries[0].events()).collect();
     assert_eq!(of_n1, ["2", "{1,3}"]);
 }

@@ -2,9 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use dynamo_analysis::inspect::history::History;
+use dynamo_analysis::replicas::Notation;
 use dynamo_core::{Key, NodeId, RequestId, wire};
-use dynamo_scene::inspect::history::History;
-use dynamo_scene::replicas::Notation;
 use dynamo_sim::trace::Access;
 use dynamo_sim::{Moment, Run, Time, View};
 

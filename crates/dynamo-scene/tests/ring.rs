@@ -2,12 +2,13 @@
 
 use std::f64::consts::TAU;
 
+use dynamo_analysis::gossip;
 use dynamo_core::{Fact, Key, NodeId};
 use dynamo_scene::layout::{BAND, CENTRE};
 use dynamo_scene::palette::node_class;
 use dynamo_scene::shape::{Item, Point, Shape};
+use dynamo_scene::stage;
 use dynamo_scene::stage::{Drawing, LAYERS, Layer, Trail, is_same_ring};
-use dynamo_scene::{gossip, stage};
 use dynamo_sim::{Moment, Run, Time, TraceEvent, View};
 use proptest::prelude::*;
 
@@ -133,7 +134,7 @@ proptest! {
             let target = tokens.iter().find(|(at, _)| turn(start, *at) > sweep - 1e-3).unwrap();
             prop_assert_eq!(target.1, *node);
         }
-        let selected = stage(&view, Some(&key), Some(&dynamo_scene::pick::Pick::Key(key.clone())));
+        let selected = stage(&view, Some(&key), Some(&dynamo_analysis::pick::Pick::Key(key.clone())));
         let is_fallback = |items: &[Item], node: NodeId| {
             let role = find(items, &format!("node.{node}.role")).and_then(|it| it.shape.text());
             role.is_some_and(|role| role.starts_with("fallback") || role.starts_with("for "))

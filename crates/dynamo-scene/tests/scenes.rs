@@ -5,12 +5,12 @@ mod requests;
 
 use std::collections::BTreeSet;
 
+use dynamo_analysis::pick::Pick;
 use dynamo_core::{Key, NodeId};
+use dynamo_explain::label::record_label;
 use dynamo_scene::layout::{Size, WIDTH};
-use dynamo_scene::pick::Pick;
 use dynamo_scene::shape::{Item, Point, Shape, Touch, number};
 use dynamo_scene::stage::in_crowd;
-use dynamo_scene::words::label::record_label;
 use dynamo_scene::{stage, svg};
 use dynamo_sim::{Moment, Run, Script, Time, View};
 use expect_test::expect;

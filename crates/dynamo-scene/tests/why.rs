@@ -1,11 +1,12 @@
 //! Explanations of famous runs, as a person reads them.
 
+use dynamo_analysis::causality::{Question, explain};
+use dynamo_analysis::letters::Letters;
 use dynamo_core::storage::EngineKind;
 use dynamo_core::{Key, NodeId};
-use dynamo_scene::ladder::Source;
-use dynamo_scene::letters::Letters;
-use dynamo_scene::words::{Names, causes};
-use dynamo_sim::explain::{Question, explain};
+use dynamo_explain::causes;
+use dynamo_explain::phrases::Names;
+use dynamo_explain::source::Source;
 use dynamo_sim::trace::{Ended, EventId};
 use dynamo_sim::transcript::millis;
 use dynamo_sim::{Moment, Run, Script, Time, TraceEvent};
@@ -255,7 +256,7 @@ fn every_event_of_every_famous_run_can_be_asked() {
     ] {
         for (id, record) in run.trace().iter() {
             let chain = explain(run.trace(), &Question::Event(id));
-            assert!(chain.len() <= dynamo_sim::explain::MAX_STEPS);
+            assert!(chain.len() <= dynamo_analysis::causality::MAX_STEPS);
             assert_eq!(chain.last().map(|link| link.id), Some(id), "the outcome comes last");
             if let TraceEvent::OperationEnded {
                 ended: Ended::Stored | Ended::Found { .. }, ..

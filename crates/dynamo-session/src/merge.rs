@@ -1,44 +1,16 @@
-//! Semantic reconciliation (4.4): compares the siblings that a client has read, builds the merged
-//! value from the user's choices, and says what those lose. Nothing here needs a browser.
+//! The merge of the siblings that a client has read in a run. `dynamo-merge` compares their values.
 
-mod ancestry;
-mod comparison;
-mod draft;
-pub mod dropped;
-mod effects;
-mod fingerprint;
-pub mod folds;
-mod line;
-mod lines;
-mod lists;
-mod migration;
-mod numbers;
-mod order;
-mod plain;
-mod prose;
+mod lineage;
 pub(crate) mod reading;
-mod replacements;
-mod row;
-mod rules;
-mod sentences;
-mod separators;
-mod table;
 
 use std::rc::Rc;
 
-use ancestry::Ancestry;
-pub use comparison::Comparison;
-pub use draft::{Choice, Draft, Rule, Start};
-pub use dropped::dropped;
 use dynamo_core::{ClientId, Key, RequestId, Sibling, Value};
+use dynamo_merge::{Ancestry, Comparison, Content, Draft, Rule, Start, migrated};
 use dynamo_sim::script::{ContextChoice, OperationCommand, OperationKind};
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{Command, View};
-pub use folds::folds;
-pub use line::{Line, Phrase, Remedy, Warning, Wording};
-pub use lists::{Content, List};
-use migration::migrated;
-pub use row::Row;
+pub use lineage::dropped;
 
 /// A merge that the user has begun.
 #[derive(Clone, Debug, PartialEq)]
@@ -61,9 +33,9 @@ impl Merging {
         let key = view.requests.get(&read)?.started.key.clone();
         let (_, siblings) = unmerged(view, &key, read.client).filter(|it| it.0 == read)?;
         let puts: Vec<_> = siblings.iter().map(|it| it.request).collect();
-        let ancestry = Rc::new(Ancestry::of(view, &key, &puts));
+        let ancestry = Rc::new(lineage::ancestry(view, &key, &puts));
         // An author's choices from free play must not reappear in the exercise.
-        let draft = Rc::new(match fingerprint::of_conflict(&ancestry) ^ u64::from(is_exercise) {
+        let draft = Rc::new(match dynamo_merge::fingerprint(&ancestry) ^ u64::from(is_exercise) {
             conflict if conflict == draft.conflict => migrated(draft, &ancestry, is_exercise),
             conflict => {
                 Draft { conflict, hides_ancestor: draft.hides_ancestor, ..Draft::default() }
@@ -89,7 +61,7 @@ impl Merging {
         }
         let is_text = self.comparison().lists().iter().any(|it| it.content == Content::Text);
         let draft = self.draft.starting(Start::Rule(Rule::Union));
-        Some(if is_text { draft.matching("", plain::ITEMS) } else { draft })
+        Some(if is_text { draft.matching("", dynamo_merge::ITEMS) } else { draft })
     }
 
     /// The siblings side by side.
@@ -125,8 +97,3 @@ pub(crate) fn put(client: ClientId, key: &Key, value: Option<Value>) -> Command 
         strictness: None,
     })
 }
-
-#[cfg(test)]
-mod laws;
-#[cfg(test)]
-mod tests;

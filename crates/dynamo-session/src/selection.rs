@@ -10,14 +10,15 @@ pub mod why;
 
 use std::rc::Rc;
 
+pub use dynamo_analysis::overview::Mode;
+use dynamo_analysis::pick::Pick;
 use dynamo_core::{Key, NodeId};
+use dynamo_explain::steps::Step;
 use dynamo_lessons::Tab;
-pub use dynamo_scene::overview::Mode;
-use dynamo_scene::pick::Pick;
-use dynamo_scene::steps::Step;
+use dynamo_merge::Draft;
 use dynamo_sim::Moment;
 
-use crate::merge::{Draft, Merging};
+use crate::merge::Merging;
 use crate::selection::look::Look;
 use crate::selection::panel::{Inspection, Panel};
 use crate::selection::tool::Tool;

@@ -18,12 +18,13 @@ pub mod watch;
 
 use std::rc::Rc;
 
+use dynamo_analysis::pick::Pick;
+use dynamo_analysis::quorums::{Counted, Quorums};
+use dynamo_analysis::request::latest_request;
 use dynamo_core::{Key, NodeId, RequestId, Zone};
+use dynamo_explain::phrases::Names;
+use dynamo_explain::walkthrough::Picture;
 use dynamo_lessons::Tab;
-use dynamo_scene::pick::Pick;
-use dynamo_scene::replicas::latest_request;
-use dynamo_scene::stage::{Counted, Quorums};
-use dynamo_scene::words::Names;
 use dynamo_sim::history::{Place, Tree};
 use dynamo_sim::trace::{Ended, EventId};
 use dynamo_sim::view::RequestView;
@@ -40,7 +41,6 @@ use crate::shown::pair::Beside;
 use crate::status::Status;
 use crate::trace::index::key_or_first;
 use crate::trace::shared::{SharedRun, Viewer};
-use crate::trace::walkthrough::Picture;
 use crate::words;
 
 /// The run at the current moment, with the selection and the key in focus.

@@ -12,14 +12,14 @@ mod stale;
 mod survey;
 
 use dynamo_core::{ClientId, Key, NodeId};
-use dynamo_scene::words::listed;
+use dynamo_explain::phrases::listed;
 use dynamo_sim::{Command, View};
 use itertools::Itertools;
 
 use crate::trace::cluster::is_running;
 use crate::trace::shared::SharedRun;
 use crate::words::quoted;
-pub use dynamo_scene::condition::has_departed;
+pub use dynamo_analysis::condition::has_departed;
 use survey::Survey;
 
 /// More nodes than this are counted instead of named.

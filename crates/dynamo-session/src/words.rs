@@ -78,7 +78,7 @@ pub fn capitalized_unless_name(clause: &str) -> String {
 
 /// A key in a sentence.
 pub(crate) fn quoted(key: &dynamo_core::Key) -> String {
-    format!("“{}”", dynamo_scene::words::shortened(key.as_str(), 20))
+    format!("“{}”", dynamo_explain::phrases::shortened(key.as_str(), 20))
 }
 
 /// A value or key, shortened if it is too long for a row.
@@ -108,11 +108,6 @@ pub fn who(who: &str) -> String {
 
 pub(crate) fn link_not_opened(wrong: impl Display) -> String {
     format!("This link cannot be opened: {wrong}. The current run is unchanged.")
-}
-
-/// The error for a merged value beyond the limit.
-pub fn value_too_long(long: impl Display) -> String {
-    format!("{long}: shorten it.")
 }
 
 /// The label of the button that crashes a zone.

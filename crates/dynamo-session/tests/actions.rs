@@ -3,9 +3,10 @@
 
 use std::rc::Rc;
 
+use dynamo_analysis::replicas::{Status, rows};
+use dynamo_analysis::request::latest_request;
 use dynamo_core::{Key, NodeId};
 use dynamo_lessons::Tab;
-use dynamo_scene::replicas::{Status, latest_request, rows};
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::session::{Action, Clock, Playback, Select, Session};
 use dynamo_session::trace::cluster;

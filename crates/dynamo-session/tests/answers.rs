@@ -1,12 +1,12 @@
 //! What the page answers after a few clicks. The result card is tested with the statements of `web`.
 
+use dynamo_analysis::causality::Question;
 use dynamo_core::{Fact, NodeId};
 use dynamo_session::commands::offers::quorum_limits;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::selection::Mode;
 use dynamo_session::session::{Action, Playback, Select, Session};
 use dynamo_session::shown::sight::{Frame, Sight};
-use dynamo_sim::explain::Question;
 use dynamo_sim::trace::EventId;
 use dynamo_sim::{Moment, Run, Time};
 
@@ -179,7 +179,7 @@ fn a_paused_node_starts_its_repair_when_it_resumes() {
         let run = Run::new(text.parse().expect("a script"));
         let mut records = run.trace().iter().map(|(_, record)| record);
         let begun = records.find(|record| {
-            matches!(dynamo_scene::steps::noted(record), Some((_, Fact::RepairBegun { .. })))
+            matches!(dynamo_explain::steps::noted(record), Some((_, Fact::RepairBegun { .. })))
         });
         begun.map(|record| record.moment.time)
     };

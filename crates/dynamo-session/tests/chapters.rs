@@ -1,9 +1,9 @@
 //! The chapters of the guided path, and the controls that scale the cluster.
 #![cfg(not(target_arch = "wasm32"))]
 
+use dynamo_analysis::overview::{share, share_range};
 use dynamo_core::{ClientId, NodeId};
 use dynamo_scene::layout::Size;
-use dynamo_scene::overview::{share, share_range};
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::selection::Mode;
 use dynamo_session::session::{Action, Clock, Input, Playback, Select, Session, Touring};

@@ -3,14 +3,15 @@
 
 mod stage;
 
+use dynamo_analysis::inspect::exchange::Exchange;
+use dynamo_analysis::pick::Pick;
 use dynamo_core::{Duration, Fact, Key};
-use dynamo_scene::inspect::exchange::Exchange;
-use dynamo_scene::ladder::{Context, Events, Page, Scope, Source};
-use dynamo_scene::pick::Pick;
+use dynamo_explain::phrases::Names;
+use dynamo_explain::source::Source;
+use dynamo_scene::ladder::{Context, Events, Page, Scope};
 use dynamo_scene::search::Search;
 use dynamo_scene::shape::Shape;
 use dynamo_scene::svg::Picture;
-use dynamo_scene::words::Names;
 use dynamo_session::session::{Action, Input, Navigate, Session};
 use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::trace::EventId;

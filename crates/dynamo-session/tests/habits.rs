@@ -1,9 +1,9 @@
 //! What users take for granted: their run and their values stay, and a healthy cluster is healthy.
 #![cfg(not(target_arch = "wasm32"))]
 
+use dynamo_analysis::network::reaches;
 use dynamo_core::{ClientId, Fact, Key};
-use dynamo_scene::network::reaches;
-use dynamo_scene::steps::noted;
+use dynamo_explain::steps::noted;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::commands::proposal;
 use dynamo_session::course::study::{Reader, Study};

@@ -72,7 +72,7 @@ fn lessons_and_practice_sets_take_no_commands_and_report_no_results() {
 
 #[test]
 fn a_caption_that_reads_like_a_short_command_stays_a_caption() {
-    use dynamo_scene::steps::notes::Note;
+    use dynamo_explain::steps::notes::Note;
     for caption in ["# crash n3", "# at 2s put basket milk", "# at 2s crash n1 n2"] {
         assert!(Note::parse(caption).is_some(), "{caption}");
     }

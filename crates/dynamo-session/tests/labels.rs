@@ -1,6 +1,6 @@
 //! Values such as `D3` name their versions on the page.
 
-use dynamo_scene::words::Names;
+use dynamo_explain::phrases::Names;
 use dynamo_session::course::predicted::Predicted;
 use dynamo_session::session::{Action, Navigate, Session};
 use dynamo_session::shown::sight::{Frame, Sight};

@@ -1,7 +1,7 @@
 //! The merge table on real runs.
 
 use dynamo_core::{ClientId, RequestId};
-use dynamo_session::merge::{Choice, Rule, Start};
+use dynamo_merge::{Choice, Rule, Start};
 use dynamo_session::session::{Action, Merge, Navigate, Playback, Session};
 use dynamo_sim::{Moment, Time};
 

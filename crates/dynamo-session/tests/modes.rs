@@ -3,8 +3,8 @@
 mod merkle;
 mod shares;
 
+use dynamo_analysis::overview::Rumour;
 use dynamo_scene::layout::Size;
-use dynamo_scene::overview::Rumour;
 use dynamo_session::commands::merkle::MerkleStep;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::selection::Mode;

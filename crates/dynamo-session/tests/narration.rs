@@ -2,7 +2,7 @@
 #![cfg(not(target_arch = "wasm32"))]
 
 use dynamo_core::{Key, NodeId};
-use dynamo_scene::steps::{Caption, Cue};
+use dynamo_explain::steps::{Caption, Cue};
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::document::player::Speed;
 use dynamo_session::session::{Action, Clock, Navigate, Playback, Session};

@@ -1,12 +1,12 @@
 //! One panel is visible, and closing it returns to what it covered.
 
+use dynamo_analysis::causality::Question;
+use dynamo_analysis::pick::Pick;
 use dynamo_core::NodeId;
 use dynamo_lessons::Tab;
-use dynamo_scene::pick::Pick;
 use dynamo_session::selection::panel::Panel;
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Explain, Playback, Select, Session};
-use dynamo_sim::explain::Question;
 use dynamo_sim::trace::EventId;
 
 use super::driver::command;

@@ -1,10 +1,10 @@
 //! An aimed command applies at the moment on screen, a message can be held, and waiting is short.
 #![cfg(not(target_arch = "wasm32"))]
 
+use dynamo_analysis::pick::Pick;
+use dynamo_analysis::replicas::{Status, statuses};
 use dynamo_core::{Key, NodeId};
 use dynamo_scene::layout::Size;
-use dynamo_scene::pick::Pick;
-use dynamo_scene::replicas::{Status, statuses};
 use dynamo_scene::stage::{GET_THROUGH, RELEASE};
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::selection::Mode;

@@ -3,12 +3,13 @@
 
 use dynamo_lab::health::variant::Variant;
 use dynamo_lessons::{Lesson, Tab};
+use dynamo_merge::Draft;
 use dynamo_samples::{Sample, sample, samples};
 use dynamo_session::address::options::with_options;
 use dynamo_session::address::practice_link::seed_of;
 use dynamo_session::course::results::Results;
 use dynamo_session::course::study::Study;
-use dynamo_session::merge::{Draft, Merging};
+use dynamo_session::merge::Merging;
 use dynamo_session::session::{Action, Navigate, Playback, Session, Touring};
 use dynamo_session::tour::famous;
 use dynamo_sim::history::Saved;

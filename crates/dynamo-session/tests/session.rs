@@ -4,8 +4,8 @@
 #[path = "session/traffic.rs"]
 mod traffic;
 
+use dynamo_analysis::pick::Pick;
 use dynamo_core::{Duration, NodeId};
-use dynamo_scene::pick::Pick;
 use dynamo_session::course::study::Study;
 use dynamo_session::session::{
     Action, Branching, Clock, Input, Navigate, Playback, Select, Session,

@@ -10,6 +10,8 @@ mod released;
 mod solutions;
 mod students;
 
+use dynamo_analysis::causality::Question;
+use dynamo_explain::walkthrough::{Picture, Step};
 use dynamo_lessons::Act;
 use dynamo_session::commands::premise::choices::Choice;
 use dynamo_session::commands::presets::Preset;
@@ -21,9 +23,7 @@ use dynamo_session::session::{
 use dynamo_session::shown::sight::Sight;
 use dynamo_session::tour::famous::{self, RUNS};
 use dynamo_session::trace::order::Way;
-use dynamo_session::trace::walkthrough::{Picture, Step};
 use dynamo_sim::chance::Seed;
-use dynamo_sim::explain::Question;
 use dynamo_sim::history::Saved;
 use dynamo_sim::history::link::Link;
 use dynamo_sim::{Run, TraceEvent};
@@ -215,7 +215,7 @@ fn explained(script: &str) -> (Session, Vec<Step>, Option<Choice>) {
         .rfind(|it| matches!(it.1.event, TraceEvent::OperationEnded { .. }))
         .map(|it| it.0);
     let question = Question::Event(last.expect("a response"));
-    let steps = why::Story::of(run, None, &question).steps;
+    let steps = run.story(None, &question).steps;
     (session.reduce(Explain::Why(question.clone())), steps, session.find_replay(&question))
 }
 

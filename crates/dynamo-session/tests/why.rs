@@ -7,15 +7,15 @@ pub mod stories;
 
 use std::rc::Rc;
 
+use dynamo_analysis::pick::Pick;
 use dynamo_check::diagnosis::diagnose;
-use dynamo_scene::pick::Pick;
+use dynamo_explain::walkthrough::{State, Story, Walkthrough};
 use dynamo_session::selection::panel::Panel;
 use dynamo_session::selection::tool::Tool;
-use dynamo_session::selection::why::{self, Answer, Story};
+use dynamo_session::selection::why::{self, Answer};
 use dynamo_session::session::{Explain, Playback, Select, Session};
 use dynamo_session::trace::findings::Findings;
 use dynamo_session::trace::order::Way;
-use dynamo_session::trace::walkthrough::{State, Walkthrough};
 
 use super::answers::{assert_says, explanation, question};
 use super::driver::{after_all, clicked, cluster, command, view};
@@ -265,7 +265,7 @@ fn a_coordinators_second_hint_is_not_lost_before_it_is_stored() {
     let run = shared.get();
     let mut handoff = String::new();
     for (_, record) in run.trace().iter().filter(|(_, it)| it.moment <= session.playhead()) {
-        let Some(walkthrough) = Walkthrough::of(shared, &run.view_at(record.moment), put) else {
+        let Some(walkthrough) = shared.walkthrough(&run.view_at(record.moment), put) else {
             continue;
         };
         handoff = walkthrough.steps[6].lines.iter().map(ToString::to_string).collect();

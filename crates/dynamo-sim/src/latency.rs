@@ -71,7 +71,7 @@ fn pareto(part: f64, shape: u32) -> f64 {
 
 impl Model {
     /// The 99th percentile in microseconds; the longest delay if there is one.
-    pub(crate) fn p99(self) -> f64 {
+    pub fn p99(self) -> f64 {
         match self {
             Model::Constant(delay) | Model::Uniform(_, delay) => delay.as_micros() as f64,
             Model::Lognormal { p99, .. } => p99.as_micros() as f64,

@@ -74,11 +74,7 @@ pub mod rate;
 #[doc(hidden)]
 pub mod time;
 
-#[doc(hidden)]
-pub mod account;
 mod client;
-#[doc(hidden)]
-pub mod explain;
 #[doc(hidden)]
 pub mod history;
 #[doc(hidden)]

@@ -4,7 +4,7 @@ pub(crate) mod event;
 pub(crate) mod finding;
 #[doc(hidden)]
 pub mod idle;
-mod landmarks;
+pub mod landmarks;
 #[doc(hidden)]
 pub mod loads;
 mod local_quorums;

@@ -1,11 +1,11 @@
 //! The checks, "Why?" and its list of events name the faults that a result depends on, and no other.
 
+use dynamo_analysis::causality::{Question, Role, Step, explain};
 use dynamo_check::audit::Audit;
 use dynamo_check::cursor::CheckCursor;
 use dynamo_check::diagnosis::{Diagnosis, diagnose};
 use dynamo_check::{confirmed_findings, findings};
 use dynamo_sim::chance::Seed;
-use dynamo_sim::explain::{Question, Role, Step, explain};
 use dynamo_sim::trace::EventId;
 use dynamo_sim::{Moment, Run, TraceEvent};
 

@@ -1,8 +1,8 @@
 //! A duplicate request has no effect, or is named as the cause.
 
+use dynamo_analysis::causality::{Question, explain};
 use dynamo_check::Checks;
 use dynamo_core::{Fact, Node};
-use dynamo_sim::explain::{Question, explain};
 use dynamo_sim::{Status, TraceEvent};
 
 use super::{finding, play, results, script};

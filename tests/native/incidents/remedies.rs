@@ -1,8 +1,8 @@
 //! A result recommends a setting only if the setting prevents it.
 
+use dynamo_analysis::causality::Question;
 use dynamo_check::audit::Audit;
 use dynamo_check::diagnosis::diagnose;
-use dynamo_sim::explain::Question;
 use dynamo_sim::{Status, TraceEvent};
 
 use super::{finding, play};

@@ -1,7 +1,7 @@
 //! The URL and the line of HTML that embed a run, a lesson or a practice set in another page.
 
+use dynamo_explain::steps::notes::Note;
 use dynamo_lessons::{Block, Tab, plain};
-use dynamo_scene::steps::notes::Note;
 use dynamo_session::course::outline;
 use dynamo_session::selection::topic::Topic;
 use dynamo_session::session::Session;

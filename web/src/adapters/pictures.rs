@@ -3,9 +3,9 @@
 
 use std::rc::Rc;
 
+use dynamo_analysis::pick::Pick;
 use dynamo_lessons::Tab;
 use dynamo_scene::layout::WIDTH;
-use dynamo_scene::pick::Pick;
 use dynamo_scene::svg;
 use dynamo_scene::svg::Picture;
 use dynamo_session::session::{Action, Session};

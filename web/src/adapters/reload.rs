@@ -5,8 +5,8 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 use dynamo_core::RequestId;
+use dynamo_merge::Draft;
 use dynamo_session::address::options::Screen;
-use dynamo_session::merge::Draft;
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Action, Merge, Select, Session};
 use dynamo_session::storage::workspace::{Arrival, Workspace};

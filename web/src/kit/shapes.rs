@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
+use dynamo_explain::phrases::badges::{Origin, badge_of};
 use dynamo_scene::shape::{Item, Shape, number};
-use dynamo_scene::words::badges::{Origin, badge_of};
 use yew::prelude::*;
 
 /// Renders shapes of which few change at a time. Each is a component, so Yew skips the others.

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
+use dynamo_analysis::pick::Pick;
 use dynamo_scene::layout::Size;
-use dynamo_scene::pick::Pick;
 use dynamo_session::session::{Playback, Session};
 use dynamo_session::shown::sides;
 use dynamo_session::shown::sight::{Magnifier, Sight};

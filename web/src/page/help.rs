@@ -1,7 +1,7 @@
 //! The help: what there is to read, the legend and the keys.
 
+use dynamo_explain::phrases::badges::{BADGES, Badge, badge_of};
 use dynamo_scene::stage::{SYMBOL, symbol};
-use dynamo_scene::words::badges::{BADGES, Badge, badge_of};
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::Select;
 use yew::prelude::*;

@@ -4,8 +4,8 @@ pub(crate) mod sight;
 
 use std::rc::Rc;
 
+use dynamo_analysis::pick::Pick;
 use dynamo_core::NodeId;
-use dynamo_scene::pick::Pick;
 use dynamo_session::course::study::Study;
 use dynamo_session::selection::Mode;
 use dynamo_session::session::{Action, Branching, Select, Session};

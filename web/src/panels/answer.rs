@@ -2,16 +2,17 @@
 
 use std::cell::RefCell;
 
+use dynamo_analysis::account::{Account, Failure, Words};
+use dynamo_analysis::causality::Question;
 use dynamo_check::audit::{Anomaly, Concurrent, Flag, Unseen};
 use dynamo_core::effect::Refusal;
 use dynamo_core::{ClientId, NodeId, RequestId};
-use dynamo_scene::steps::explanation::delay;
-use dynamo_scene::words::{Tone, WAITING, ended_after, instant, tone};
+use dynamo_explain::phrases::{Tone, WAITING, ended_after, tone};
+use dynamo_explain::steps::explanation::delay;
 use dynamo_session::shown::Shown;
 use dynamo_session::trace::flags;
-use dynamo_sim::account::{Account, Failure, Words};
 use dynamo_sim::english;
-use dynamo_sim::explain::Question;
+use dynamo_sim::english::instant;
 use dynamo_sim::trace::{Access, Ended, EventId};
 use dynamo_sim::view::RequestView;
 use itertools::Itertools;

@@ -1,11 +1,12 @@
 //! The comparison of two runs: their counters, and how their states differ.
 
-use dynamo_scene::compare::Aspect;
-use dynamo_scene::words::instant;
-use dynamo_scene::words::tally::counter;
+use dynamo_analysis::compare::Aspect;
+use dynamo_explain::differences;
+use dynamo_explain::phrases::tally::counter;
 use dynamo_session::session::Playback;
 use dynamo_session::shown::pair::{Beside, Count};
 use dynamo_session::shown::{Shown, sides};
+use dynamo_sim::english::instant;
 use yew::prelude::*;
 
 use crate::kit::tag;
@@ -104,8 +105,9 @@ fn count_row(count: &Count, other_is_first: bool, dispatch: &Dispatch) -> Html {
 }
 
 fn aspect_row(aspect: &Aspect, shown: &Shown, beside: &Beside, dispatch: &Dispatch) -> Html {
-    let name = aspect.name(&shown.view, &beside.view);
-    let states = [&shown.view, &beside.view].map(|view| aspect.state(view, &beside.letters));
+    let name = differences::name(aspect, &shown.view, &beside.view);
+    let states =
+        [&shown.view, &beside.view].map(|view| differences::state(aspect, view, &beside.letters));
     let [first, second] = ordered(states, beside.is_first);
     let what = match aspect.pick() {
         Some(pick) => link(dispatch, pick, &name),

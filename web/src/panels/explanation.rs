@@ -7,16 +7,16 @@ mod what_if;
 
 use std::rc::Rc;
 
+use dynamo_analysis::causality::Question;
+use dynamo_analysis::pick::Pick;
 use dynamo_core::RequestId;
-use dynamo_scene::pick::Pick;
+use dynamo_explain::walkthrough::Walkthrough;
 use dynamo_session::selection::why::{self, Answer, Asked, Subject};
 use dynamo_session::session::Explain;
 use dynamo_session::shown::Shown;
 use dynamo_session::shown::phrase::verb;
 use dynamo_session::trace::flags;
-use dynamo_session::trace::walkthrough::Walkthrough;
 use dynamo_sim::english;
-use dynamo_sim::explain::Question;
 use dynamo_sim::trace::EventId;
 use gloo_timers::callback::Timeout;
 

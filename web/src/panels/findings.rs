@@ -1,11 +1,11 @@
 //! The results of the checks at the current moment.
 
-use dynamo_scene::words::instant;
+use dynamo_analysis::causality::Question;
 use dynamo_session::session::Playback;
 use dynamo_session::shown::Shown;
 use dynamo_session::trace::findings::{FindingRow, Findings, Verdict};
 use dynamo_session::trace::problems;
-use dynamo_sim::explain::Question;
+use dynamo_sim::english::instant;
 use dynamo_sim::script::stopped_clocks;
 use dynamo_sim::trace::EventId;
 use dynamo_sim::trace::timeouts::Warnings;

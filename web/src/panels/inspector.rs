@@ -7,7 +7,7 @@ pub(super) mod message;
 mod node;
 pub(super) mod operations;
 
-use dynamo_scene::pick::Pick;
+use dynamo_analysis::pick::Pick;
 
 use crate::kit::prelude::*;
 use crate::state::shown::PanelProps;

@@ -3,15 +3,15 @@
 
 mod hold;
 
+use dynamo_analysis::causality::Question;
+use dynamo_analysis::pick::Pick;
 use dynamo_core::Key;
-use dynamo_scene::pick::Pick;
 use dynamo_session::session::Playback;
 use dynamo_session::shown::Shown;
 use dynamo_session::shown::log::Entry;
 use dynamo_session::trace::index::{LogRow, Look};
 use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::Moment;
-use dynamo_sim::explain::Question;
 use dynamo_sim::trace::EventId;
 use dynamo_sim::transcript::millis;
 use web_sys::Element;

@@ -1,8 +1,8 @@
 //! The cost of one operation.
 
+use dynamo_analysis::inspect::cost;
+use dynamo_analysis::inspect::cost::Wait;
 use dynamo_core::Duration;
-use dynamo_scene::inspect::cost;
-use dynamo_scene::inspect::cost::Wait;
 use dynamo_scene::shape::number;
 use dynamo_session::shown::Shown;
 use dynamo_sim::view::RequestView;

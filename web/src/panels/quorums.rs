@@ -4,12 +4,12 @@ mod meeting;
 
 use std::fmt::Write;
 
+use dynamo_analysis::account::{Account, Attempt, Contact};
+use dynamo_analysis::letters::hue;
+use dynamo_analysis::replicas::{Row, rows};
 use dynamo_core::ring::Replica;
 use dynamo_core::{Key, RequestId};
-use dynamo_scene::letters::hue;
-use dynamo_scene::replicas::{Row, rows};
 use dynamo_session::shown::Shown;
-use dynamo_sim::account::{Account, Attempt, Contact};
 use itertools::Itertools;
 use yew::prelude::*;
 

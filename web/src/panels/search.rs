@@ -4,12 +4,12 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use dynamo_analysis::causality::Question;
 use dynamo_lab::goal::Goal;
 use dynamo_lab::search::{CounterexampleSearch, Found, SearchStatus};
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Action, Explain, Navigate, Select};
 use dynamo_session::shown::Shown;
-use dynamo_sim::explain::Question;
 use dynamo_sim::history::{Bookmark, PickName, Saved};
 use dynamo_sim::script::half_width;
 use dynamo_sim::swarm::FaultKind;

@@ -1,7 +1,7 @@
 //! The bar below a view or the log that names the selection, and offers what can be done with it.
 
-use dynamo_scene::pick::Pick;
-use dynamo_scene::steps::purpose;
+use dynamo_analysis::pick::Pick;
+use dynamo_explain::steps::purpose;
 use dynamo_session::shown::Shown;
 use dynamo_session::shown::phrase::Phrase;
 

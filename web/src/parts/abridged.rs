@@ -1,6 +1,6 @@
 //! A value as it was typed, divided where it begins to differ from its siblings.
 
-use dynamo_scene::excerpt::shared_start;
+use dynamo_explain::excerpt::shared_start;
 
 /// At most so many characters before a difference belong to it, such as the name of its field.
 const CONTEXT: usize = 8;

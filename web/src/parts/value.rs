@@ -1,8 +1,8 @@
 //! A stored value and the chip of its version. A long value is shortened, and a dialog shows all of it.
 
+use dynamo_analysis::letters::is_own_label;
 use dynamo_core::{RequestId, Value};
-use dynamo_scene::excerpt;
-use dynamo_scene::letters::is_own_label;
+use dynamo_explain::excerpt;
 use dynamo_session::shown::written;
 use dynamo_sim::View;
 

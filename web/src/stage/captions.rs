@@ -1,6 +1,6 @@
 //! The caption under the ring, and what a screen reader is told.
 
-use dynamo_scene::steps::Kind;
+use dynamo_explain::steps::Kind;
 use dynamo_session::selection::Mode;
 use dynamo_session::session::Session;
 use dynamo_session::shown::log::Entry;

@@ -3,8 +3,8 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use dynamo_analysis::pick::Pick;
 use dynamo_core::NodeId;
-use dynamo_scene::pick::Pick;
 use dynamo_scene::shape::Touch;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::session::{Action, Select};

@@ -3,9 +3,9 @@
 
 use std::rc::Rc;
 
+use dynamo_analysis::pick::Pick;
 use dynamo_core::Endpoint;
 use dynamo_scene::layout::Size;
-use dynamo_scene::pick::Pick;
 use dynamo_scene::shape::{Item, Point, Shape, Touch};
 use dynamo_scene::stage::{Knife, Lasso, NoCut, Stops, cut_off, knife, lasso, marks};
 use dynamo_session::shown::sight::Sight;

@@ -1,7 +1,7 @@
 //! Decides what a press on the stage asks for. It needs no browser.
 
+use dynamo_analysis::pick::Pick;
 use dynamo_core::Key;
-use dynamo_scene::pick::Pick;
 use dynamo_scene::shape::Touch;
 use dynamo_session::selection::Mode;
 use dynamo_session::shown::sight::Sight;

@@ -4,8 +4,8 @@
 
 use std::rc::Rc;
 
+use dynamo_analysis::pick::Pick;
 use dynamo_check::audit::health::Outcome;
-use dynamo_scene::pick::Pick;
 use dynamo_session::session::Branching;
 use dynamo_session::shown::health::{WHY_LATEST, counts};
 use dynamo_session::shown::pair::Beside;

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use dynamo_scene::words::Tone;
+use dynamo_explain::phrases::Tone;
 use dynamo_session::document::replay::OpenReplay;
 use dynamo_session::session::{Replaying, Session};
 use dynamo_session::shown::replay::{Comparison, Side};

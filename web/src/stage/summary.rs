@@ -1,8 +1,8 @@
 //! The ring in a few sentences, for screen readers.
 
+use dynamo_analysis::condition::NodeFault;
+use dynamo_analysis::replicas::rows;
 use dynamo_core::NodeId;
-use dynamo_scene::condition::NodeFault;
-use dynamo_scene::replicas::rows;
 use dynamo_session::selection::Mode;
 use dynamo_session::shown::Shown;
 use itertools::Itertools;
@@ -17,7 +17,7 @@ pub(crate) fn summary(shown: &Shown) -> String {
     let mut said = format!("A ring of {}", view.ring.members().len());
     said += &if down.is_empty() { ", all up.".into() } else { format!(", with {down} down.") };
     if !view.links.cuts.is_empty() {
-        said += &format!(" {}", dynamo_scene::steps::blocked_links(view));
+        said += &format!(" {}", dynamo_explain::steps::blocked_links(view));
     }
     let Some(key) = shown.focus.as_ref().filter(|_| shown.mode == Mode::Key) else {
         let state = shown.run.caption_in(

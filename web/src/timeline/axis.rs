@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use dynamo_scene::steps::Steps;
+use dynamo_explain::steps::Steps;
 use dynamo_sim::{Moment, Time};
 
 /// The part of a cell that stands for the idle time before its step.

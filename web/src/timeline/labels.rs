@@ -1,11 +1,11 @@
 //! The names of the steps on the time bar.
 
+use dynamo_analysis::letters::hue;
 use dynamo_check::audit::Anomaly;
 use dynamo_core::Key;
-use dynamo_scene::letters::hue;
+use dynamo_explain::phrases::Names;
+use dynamo_explain::steps::Kind;
 use dynamo_scene::stage::{fitted, text_width};
-use dynamo_scene::steps::Kind;
-use dynamo_scene::words::Names;
 use dynamo_session::trace::flags;
 use dynamo_session::trace::shared::SharedRun;
 use yew::prelude::*;

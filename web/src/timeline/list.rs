@@ -17,7 +17,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use dynamo_core::Key;
-use dynamo_scene::steps::lines;
+use dynamo_explain::steps::lines;
 use dynamo_session::course::outline::{self, Outline, Role};
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Action, Playback, Select, Session};

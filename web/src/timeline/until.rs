@@ -1,7 +1,7 @@
 //! A form to run on until an event happens, with the progress of the search.
 
 use dynamo_core::NodeId;
-use dynamo_scene::words::until::{Group, until};
+use dynamo_explain::phrases::until::{Group, until};
 use dynamo_session::session::Playback;
 use dynamo_session::trace::search::Search;
 use dynamo_sim::Time;

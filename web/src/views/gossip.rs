@@ -2,12 +2,12 @@
 
 mod curve;
 
-use dynamo_scene::condition::{Stall, has_departed};
-use dynamo_scene::gossip::Phase;
-use dynamo_scene::overview::{Belief, Reason, Rumour, Telling};
-use dynamo_scene::steps::obstacles::{EVERY_MEMBER, waits};
-use dynamo_scene::words::length;
-use dynamo_scene::words::overview::news;
+use dynamo_analysis::condition::{Stall, has_departed};
+use dynamo_analysis::gossip::Phase;
+use dynamo_analysis::overview::{Belief, Reason, Rumour, Telling};
+use dynamo_explain::phrases::length;
+use dynamo_explain::phrases::overview::news;
+use dynamo_explain::steps::obstacles::{EVERY_MEMBER, waits};
 use dynamo_session::shown::Shown;
 use yew::prelude::*;
 

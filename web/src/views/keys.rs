@@ -1,9 +1,9 @@
 //! The status of every key on every node.
 
+use dynamo_analysis::condition::Copies;
+use dynamo_analysis::overview::Damage;
+use dynamo_analysis::replicas::{Role, Row, Status, statuses};
 use dynamo_core::{Key, RequestId};
-use dynamo_scene::condition::Copies;
-use dynamo_scene::overview::Damage;
-use dynamo_scene::replicas::{Role, Row, Status, statuses};
 use dynamo_session::session::Select;
 use dynamo_sim::english;
 

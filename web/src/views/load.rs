@@ -1,10 +1,10 @@
 //! The Load view: the keys on each node, and what a membership change moves, on the ring and under
 //! modulo hashing (4.2). During a fault, it begins with the keys at risk.
 
+use dynamo_analysis::overview::shares::automatic_scale;
+use dynamo_analysis::overview::{Forecast, Placement, share};
 use dynamo_core::NodeId;
-use dynamo_scene::overview::shares::automatic_scale;
-use dynamo_scene::overview::{Forecast, Placement, share};
-use dynamo_scene::words::overview::unit;
+use dynamo_explain::phrases::overview::unit;
 use dynamo_session::shown::{Shown, rings};
 use dynamo_sim::{View, english};
 

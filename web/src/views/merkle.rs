@@ -3,8 +3,8 @@
 use std::rc::Rc;
 
 use dynamo_core::Key;
+use dynamo_explain::steps::Repair;
 use dynamo_scene::search::Search;
-use dynamo_scene::steps::Repair;
 use dynamo_scene::svg::Picture;
 use dynamo_session::commands::merkle::too_many_tokens;
 use dynamo_session::shown::Shown;

@@ -3,11 +3,12 @@
 use std::cell::OnceCell;
 use std::rc::Rc;
 
-use dynamo_scene::ladder::{Context, Events, Page, Scope, Source};
-use dynamo_scene::pick::Pick;
+use dynamo_analysis::pick::Pick;
+use dynamo_explain::phrases::Names;
+use dynamo_explain::source::Source;
+use dynamo_scene::ladder::{Context, Events, Page, Scope};
 use dynamo_scene::shape::{Item, Point};
 use dynamo_scene::svg::Picture;
-use dynamo_scene::words::Names;
 use dynamo_session::session::Select;
 use dynamo_session::shown::sight::Sight;
 use dynamo_session::trace::flags;

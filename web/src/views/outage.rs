@@ -1,7 +1,7 @@
 //! The keys at risk during a fault, and for how many of them a put and a get would work.
 
+use dynamo_analysis::overview::{Inventory, Outage, Placement, Prediction, Predictions, Risk};
 use dynamo_core::{Key, RequestId, Strictness};
-use dynamo_scene::overview::{Inventory, Outage, Placement, Prediction, Predictions, Risk};
 use dynamo_session::session::{Action, Input, Select};
 use dynamo_sim::script::{OperationCommand, OperationKind, Setting};
 use dynamo_sim::{Command, View, english};

@@ -1,15 +1,15 @@
 //! The Replicas view: the role, value, clock and status of each node for the focused key. In All
 //! keys, it is the table of `keys.rs`.
 
+use dynamo_analysis::causality::Question;
+use dynamo_analysis::pick::Pick;
+use dynamo_analysis::replicas::{Notation, Role, Row, Status, Version, rows};
 use dynamo_core::{Key, NodeId, Slot, Store};
-use dynamo_scene::pick::Pick;
-use dynamo_scene::replicas::{Notation, Role, Row, Status, Version, rows};
-use dynamo_scene::steps::versions;
-use dynamo_scene::words::Names;
+use dynamo_explain::phrases::Names;
+use dynamo_explain::steps::versions;
 use dynamo_session::selection::Mode;
 use dynamo_session::session::Explain;
 use dynamo_session::shown::Shown;
-use dynamo_sim::explain::Question;
 use dynamo_sim::{View, english};
 
 use super::hints::Hints;
@@ -108,7 +108,7 @@ fn details(
     let name = Names::of(view).version(version.put, version.number);
     let chip = Chip { name, hue: Some(version.hue()), is_hollow: version.is_superseded };
     Details {
-        chip: chip.with_put(view, version.put, &dynamo_scene::excerpt::values(view, key)),
+        chip: chip.with_put(view, version.put, &dynamo_explain::excerpt::values(view, key)),
         clock: clock.unwrap_or_default(),
         hint,
     }

@@ -2,11 +2,11 @@
 
 mod form;
 
+use dynamo_analysis::inspect::cost::TARGET;
 use dynamo_check::audit::health::Outcome;
 use dynamo_core::Duration;
 use dynamo_lab::health::Interval;
 use dynamo_lab::histogram::TOO_FEW_SAMPLES;
-use dynamo_scene::inspect::cost::TARGET;
 use dynamo_session::selection::Mode;
 use dynamo_session::shown::Shown;
 

@@ -8,10 +8,10 @@ mod schemes;
 mod seen;
 mod typed;
 
+use dynamo_analysis::inspect::history::{History, Version};
+use dynamo_analysis::replicas::{Notation, merged};
 use dynamo_core::{Key, RequestId};
-use dynamo_scene::inspect::history::{History, Version};
-use dynamo_scene::replicas::{Notation, merged};
-use dynamo_scene::steps::versions;
+use dynamo_explain::steps::versions;
 use dynamo_session::selection::step_view::Scheme;
 use dynamo_session::shown::Shown;
 use dynamo_sim::trace::Ended;

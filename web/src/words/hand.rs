@@ -1,8 +1,8 @@
 //! Texts for cutting by hand, and for single links.
 
 use dynamo_core::Endpoint;
+use dynamo_explain::phrases::Names;
 use dynamo_scene::stage::Stops;
-use dynamo_scene::words::Names;
 use dynamo_sim::View;
 use dynamo_sim::script::LinkCommand;
 use itertools::Itertools;

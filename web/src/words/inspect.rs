@@ -1,11 +1,11 @@
 //! Texts for version graphs, Merkle trees, costs, and the views of single nodes.
 
+use dynamo_analysis::inspect::cost::{Awaited, Cost, Wait};
+use dynamo_analysis::inspect::history::Holder;
+use dynamo_analysis::letters::Letters;
 use dynamo_core::{Duration, Key, NodeId, RequestId, Timer};
-use dynamo_scene::inspect::cost::{Awaited, Cost, Wait};
-use dynamo_scene::inspect::history::Holder;
-use dynamo_scene::letters::Letters;
+use dynamo_explain::phrases::Names;
 use dynamo_scene::stage::belief;
-use dynamo_scene::words::Names;
 use dynamo_sim::{Time, View, transcript};
 
 /// How a node holds a version, as the end of `n3 ...`.
@@ -58,7 +58,7 @@ pub(crate) fn messages(cost: &Cost) -> String {
 
 /// How long an operation took, and whether that is within the target.
 pub(crate) fn took(length: Duration) -> String {
-    let is_over = length > dynamo_scene::inspect::cost::TARGET;
+    let is_over = length > dynamo_analysis::inspect::cost::TARGET;
     format!(
         "{}, {} the paper’s 300 ms SLA",
         millis(length),

@@ -1,10 +1,10 @@
 //! Every claim about every request of random runs is checked as a value, before it becomes text.
 
+use dynamo_analysis::account::{Account, Claim, End, Statement};
 use dynamo_check::Known;
 use dynamo_check::audit::Audit;
 use dynamo_check::diagnosis::{Ground, grounds};
 use dynamo_core::Fact;
-use dynamo_sim::account::{Account, Claim, End, Statement};
 use dynamo_sim::trace::EventId;
 use dynamo_sim::{Run, TraceEvent, View};
 

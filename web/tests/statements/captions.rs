@@ -1,12 +1,12 @@
 //! The captions about held messages, timeouts and faults during a request. Those about the
 //! mechanisms are judged in `steps.rs`.
 
+use dynamo_analysis::account::{Account, Words};
 use dynamo_core::{Endpoint, Fact, RequestId, Versions};
-use dynamo_scene::steps::noted;
-use dynamo_scene::words::ended_after;
+use dynamo_explain::phrases::ended_after;
+use dynamo_explain::steps::noted;
 use dynamo_session::shown::Shown;
 use dynamo_sim::TraceEvent;
-use dynamo_sim::account::{Account, Words};
 use dynamo_sim::hold::held;
 use dynamo_sim::trace::Access;
 
@@ -130,7 +130,7 @@ pub fn judge(shown: &Shown, facts: &Facts<'_>, verdicts: &mut Verdicts) {
         judge("caption: held", held(view).any(|(_, it)| is_it([it.name.from, it.name.to])));
     } else if let Some([sent, node]) = parts(text, "Released: * reaches * at last") {
         // Many versions are only counted, so the message says which they are.
-        let message = dynamo_scene::steps::lines(facts.trace, step).next().and_then(|line| {
+        let message = dynamo_explain::steps::lines(facts.trace, step).next().and_then(|line| {
             match shown.run.get().script().lines[line].command {
                 dynamo_sim::Command::Message(message, _) => Some(message),
                 _ => None,

@@ -1,12 +1,11 @@
 //! The result card, and the events behind "Why?".
 
+use dynamo_analysis::account::{Account, Words};
+use dynamo_analysis::causality::Question;
 use dynamo_core::{ClientId, RequestId};
-use dynamo_scene::steps::explanation::delay;
-use dynamo_session::selection::why;
+use dynamo_explain::steps::explanation::delay;
 use dynamo_session::shown::Shown;
 use dynamo_sim::TraceEvent;
-use dynamo_sim::account::{Account, Words};
-use dynamo_sim::explain::Question;
 use dynamo_sim::links::Links;
 use dynamo_sim::trace::{Access, Ended};
 use dynamo_web::panels::answer::{Control, card};
@@ -231,7 +230,7 @@ pub fn judge_explanations(shown: &Shown, verdicts: &mut Verdicts) {
         _ => None,
     });
     let Some(end) = conflict else { return };
-    for told in why::Story::of(&shown.run, Some(&key()), &Question::Event(end)).told {
+    for told in shown.run.story(Some(&key()), &Question::Event(end)).told {
         if let Some([own, others]) = parts(&told.text, " writes * without having read *,") {
             let own = facts.version(own);
             let is_true = facts.versions(others).into_iter().all(|other| {

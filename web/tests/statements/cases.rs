@@ -4,8 +4,8 @@
 
 use std::rc::Rc;
 
+use dynamo_analysis::overview::Mode;
 use dynamo_core::ClientId;
-use dynamo_scene::overview::Mode;
 use dynamo_session::tour::chapter::Chapter;
 use dynamo_session::tour::insight::Insight;
 use dynamo_session::trace::shared::SharedRun;

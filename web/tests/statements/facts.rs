@@ -8,7 +8,7 @@ use dynamo_core::message::{GetOutcome, MessageName, PutOutcome, PutReply};
 use dynamo_core::{
     Endpoint, Fact, Key, Message, NodeId, Operation, Outcome, RequestId, Versioning, Versions,
 };
-use dynamo_scene::steps::noted;
+use dynamo_explain::steps::noted;
 use dynamo_sim::script::ContextChoice;
 use dynamo_sim::trace::{Access, DiskFault, Ended, EventId, Trace};
 use dynamo_sim::view::RequestView;

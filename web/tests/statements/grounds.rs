@@ -4,7 +4,7 @@ use dynamo_check::audit::Flag;
 use dynamo_check::diagnosis::Ground;
 use dynamo_core::ring::Replica;
 use dynamo_core::{Change, Fact, NodeId, Operation, Outcome, RequestId, Strictness, Versioning};
-use dynamo_scene::steps::noted;
+use dynamo_explain::steps::noted;
 use dynamo_sim::machine::MachineFault;
 use dynamo_sim::script::ContextChoice;
 use dynamo_sim::trace::{Access, Ended, EventId};

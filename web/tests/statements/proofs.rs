@@ -1,15 +1,15 @@
 //! What makes each claim about a request true. The matches are exhaustive, so a new kind of claim
 //! does not compile without its check.
 
+use dynamo_analysis::account::{
+    Claim, Discount, Fault, Forwarding, Halt, Obstacle, RingCount, Skip, Statement,
+};
 use dynamo_core::config::Detector;
 use dynamo_core::effect::Refusal;
 use dynamo_core::message::MessageKind;
 use dynamo_core::message::MessageKind::{BufferedAck, GetReply, PutReply, ReadReply, WriteAck};
 use dynamo_core::{Endpoint, Fact, Message, NodeId, NotFound, Outcome, RequestId, Strictness};
-use dynamo_scene::steps::noted;
-use dynamo_sim::account::{
-    Claim, Discount, Fault, Forwarding, Halt, Obstacle, RingCount, Skip, Statement,
-};
+use dynamo_explain::steps::noted;
 use dynamo_sim::machine::MachineFault;
 use dynamo_sim::script::MAX_TIME;
 use dynamo_sim::trace::{Access, EventId, Started};

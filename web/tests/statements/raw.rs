@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use dynamo_core::id::Subject;
 use dynamo_core::message::{MessageKind, MessageName};
 use dynamo_core::{Endpoint, Fact, Message, NodeId, Operation, Outcome, RequestId};
-use dynamo_scene::steps::noted;
+use dynamo_explain::steps::noted;
 use dynamo_sim::links::Links;
 use dynamo_sim::machine::MachineState;
 use dynamo_sim::trace::{Ended, EventId, Loss, Record, Started};

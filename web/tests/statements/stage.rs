@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
+use dynamo_analysis::overview::Mode;
+use dynamo_analysis::pick::Pick;
 use dynamo_core::{ClientId, Endpoint, Key, NodeId, RequestId, Timer, Versioning};
 use dynamo_scene::layout::Size;
-use dynamo_scene::overview::Mode;
-use dynamo_scene::pick::Pick;
 use dynamo_scene::shape::{Item, Touch};
 use dynamo_scene::stage::{Layer, Trail};
 use dynamo_session::selection::Selection;

@@ -1,8 +1,8 @@
 //! The relations in Versions.
 
+use dynamo_analysis::inspect::history::History;
+use dynamo_analysis::replicas::Notation;
 use dynamo_core::{RequestId, Versioning};
-use dynamo_scene::inspect::history::History;
-use dynamo_scene::replicas::Notation;
 use dynamo_session::shown::Shown;
 use dynamo_web::views::versions::graph::Graph;
 use dynamo_web::views::versions::{comparison, relations, sentence};

@@ -1,7 +1,7 @@
 //! Keeps the faults of a diagnosis that replays confirm, and drops the others from its events.
 
+use dynamo_analysis::causality::{Role, Step};
 use dynamo_core::Fact;
-use dynamo_sim::explain::{Role, Step};
 use dynamo_sim::script::Setting;
 use dynamo_sim::trace::EventId;
 use dynamo_sim::{Command, Moment, TraceEvent, reach};

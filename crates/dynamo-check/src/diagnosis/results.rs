@@ -1,8 +1,8 @@
 //! The root causes of each kind of result.
 
+use dynamo_analysis::account::Claim;
 use dynamo_core::id::Subject;
 use dynamo_core::{Key, NodeId, RequestId, Sibling, Store, Versioning};
-use dynamo_sim::account::Claim;
 use dynamo_sim::trace::{Ended, EventId, timeouts};
 use dynamo_sim::{Time, TraceEvent};
 

@@ -5,8 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use dynamo_core::id::{Subject, TaskKind};
 use dynamo_core::{Endpoint, Fact, Key, NodeId, Operation, Outcome, RequestId, Store, Versions};
-use dynamo_scene::steps::noted;
-use dynamo_scene::steps::writes::{Fate, Write};
+use dynamo_explain::steps::noted;
+use dynamo_explain::steps::writes::{Fate, Write};
 use dynamo_sim::trace::{Ended, EventId, Record, Trace};
 use dynamo_sim::{Moment, TraceEvent};
 

@@ -3,13 +3,13 @@
 
 use std::collections::BTreeSet;
 
+use dynamo_analysis::condition::Stall;
 use dynamo_core::Change;
 use dynamo_core::membership::{Stage, Stamp};
-use dynamo_scene::condition::Stall;
-use dynamo_scene::steps::obstacles::{repair_wait, waits};
-use dynamo_scene::steps::{End, Kind, Step, Steps};
-use dynamo_scene::words::members::completed;
-use dynamo_scene::words::{Names, members};
+use dynamo_explain::phrases::members::completed;
+use dynamo_explain::phrases::{Names, members};
+use dynamo_explain::steps::obstacles::{repair_wait, waits};
+use dynamo_explain::steps::{End, Kind, Step, Steps};
 use dynamo_sim::{Moment, Run, View, english};
 
 use super::story::Row;

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use dynamo_check::audit::{Anomaly, Audit};
 use dynamo_check::{Known, diagnosis};
 use dynamo_core::{Key, RequestId};
-use dynamo_scene::steps::naming::{Naming, Style};
+use dynamo_explain::steps::naming::{Naming, Style};
 use dynamo_sim::trace::{Access, EventId};
 use dynamo_sim::{Run, View};
 

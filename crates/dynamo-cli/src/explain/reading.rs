@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use dynamo_core::{Change, Duration, Fact, Outcome, RequestId};
-use dynamo_scene::steps::{Kind, Step, Steps};
-use dynamo_scene::words::Names;
+use dynamo_explain::phrases::Names;
+use dynamo_explain::steps::{Kind, Step, Steps};
 use dynamo_sim::trace::loads::Loads;
 use dynamo_sim::trace::{EventId, Record, Trace};
 use dynamo_sim::{Command, Moment, Run, TraceEvent};

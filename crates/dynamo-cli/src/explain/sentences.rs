@@ -3,10 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use dynamo_core::{Key, RequestId, Store};
-use dynamo_scene::steps::naming::{Naming, Style};
-use dynamo_scene::steps::obstacles::kept_copy;
-use dynamo_scene::steps::writes::Fate;
-use dynamo_scene::words::Names;
+use dynamo_explain::phrases::Names;
+use dynamo_explain::steps::naming::{Naming, Style};
+use dynamo_explain::steps::obstacles::kept_copy;
+use dynamo_explain::steps::writes::Fate;
 use dynamo_sim::{View, english};
 
 use super::effects::{Action, Effect};

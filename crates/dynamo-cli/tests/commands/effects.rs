@@ -6,8 +6,8 @@ use std::sync::LazyLock;
 
 use dynamo_core::id::{Subject, TaskKind};
 use dynamo_core::{Endpoint, Fact, Outcome};
-use dynamo_scene::steps::noted;
-use dynamo_scene::words::Names;
+use dynamo_explain::phrases::Names;
+use dynamo_explain::steps::noted;
 use dynamo_sim::trace::loads::has_workload;
 use dynamo_sim::{Run, Script, TraceEvent, swarm};
 use regex_lite::Regex;

@@ -5,9 +5,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use dynamo_core::id::{Subject, TaskKind};
 use dynamo_core::{Fact, Outcome};
-use dynamo_scene::steps::noted;
-use dynamo_scene::words::members::completed;
-use dynamo_scene::words::{Names, members};
+use dynamo_explain::phrases::members::completed;
+use dynamo_explain::phrases::{Names, members};
+use dynamo_explain::steps::noted;
 use dynamo_sim::trace::loads::has_workload;
 use dynamo_sim::{Command, Run, TraceEvent, english};
 use regex_lite::Regex;

@@ -6,8 +6,8 @@ use dynamo_scene::chart::{Scale, export};
 use dynamo_scene::shape::{Anchor, Item, Point, Shape, number, place};
 use dynamo_scene::stage::{fitted, text_width};
 use dynamo_scene::svg::escaped;
-use dynamo_scene::words::instant;
 use dynamo_sim::Time;
+use dynamo_sim::english::instant;
 use dynamo_sim::trace::EventId;
 
 use super::{Interval, Timeline, describe};

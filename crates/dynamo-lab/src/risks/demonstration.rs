@@ -4,9 +4,9 @@
 
 mod failures;
 
+use dynamo_analysis::replicas::merged;
 use dynamo_core::message::MessageKind;
 use dynamo_core::{ClientId, Duration, Endpoint, Key, NodeId, RequestId, Value};
-use dynamo_scene::replicas::merged;
 use dynamo_sim::hold::HOLD;
 use dynamo_sim::script::{ContextChoice, Cut, MessageFault, MessageRef, OperationKind};
 use dynamo_sim::trace::Ended;

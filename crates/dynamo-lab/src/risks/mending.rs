@@ -1,7 +1,7 @@
 //! Ends the open faults of a run, so that a demonstration shows only its own.
 
+use dynamo_analysis::condition::{NodeFault, link_resets};
 use dynamo_core::{Duration, NodeId, Versioning};
-use dynamo_scene::condition::{NodeFault, link_resets};
 use dynamo_sim::hold::{held, reference};
 use dynamo_sim::script::{MessageFault, Rate, Setting, Trigger, Workload};
 use dynamo_sim::{Command, Script, Time, View, reach};

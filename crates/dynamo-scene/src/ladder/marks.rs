@@ -1,6 +1,12 @@
 //! What lies on the lines: stored versions, requests with their results, quorums and commands.
 
+use dynamo_analysis::letters::{hue, is_own_label, parse_label};
+use dynamo_analysis::pick::Pick;
+use dynamo_analysis::quorums::counted;
 use dynamo_core::message::MessageKind;
+use dynamo_explain::excerpt;
+use dynamo_explain::phrases::text::isolated;
+use dynamo_explain::phrases::{length, shortened};
 use dynamo_sim::trace::{Access, Ended, Started};
 use dynamo_sim::view::RequestView;
 use dynamo_sim::{Command, TraceEvent};
@@ -9,13 +15,8 @@ use super::Thing;
 use super::paint::{Frame, Painter};
 use super::read::Kind;
 use crate::canvas::{cut, label_width};
-use crate::excerpt;
 use crate::layout::area::Area;
-use crate::letters::{hue, is_own_label, parse_label};
-use crate::phrases::{isolated, length, shortened};
-use crate::pick::Pick;
 use crate::shape::Point;
-use crate::stage::counted;
 
 impl<'a> Painter<'a> {
     fn record(&self, index: usize) -> Option<&'a TraceEvent> {
@@ -138,7 +139,7 @@ impl<'a> Painter<'a> {
             other_key.or(name(started.request)).map_or(verb.into(), |it| format!("{verb} {it}"));
         let (mut class, mut found, mut result) = ("", String::new(), String::new());
         if let Some(TraceEvent::OperationEnded { ended, .. }) = self.record(last) {
-            let setback = crate::phrases::setback(ended).unwrap_or_default();
+            let setback = dynamo_explain::phrases::setback(ended).unwrap_or_default();
             (class, result) = match (ended, (context.flag)(started.request)) {
                 (Ended::Failed(_), _) => (" fault", format!(" ✗ {setback}")),
                 (Ended::Unknown(_), _) => (" unequal", format!(" ? {setback}")),

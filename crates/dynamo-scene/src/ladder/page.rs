@@ -1,13 +1,13 @@
 //! Fits whole requests into a picture of a given size. Events keep their order and get the room
 //! that their marks need, so time is not to scale.
 
+use dynamo_analysis::pick::Pick;
 use dynamo_core::Endpoint;
 use dynamo_sim::trace::EventId;
 
 use super::Thing;
 use super::paint::{Context, Frame, paint};
 use super::read::{Event, Events, Kind};
-use crate::pick::Pick;
 use crate::shape::Point;
 use crate::svg::Picture;
 

@@ -3,17 +3,18 @@
 
 use std::mem::{discriminant, take};
 
+use dynamo_analysis::letters::hue;
+use dynamo_analysis::pick::Pick;
 use dynamo_core::{Endpoint, Key, NodeId, RequestId, Store};
+use dynamo_explain::phrases::Names;
+use dynamo_explain::source::Source;
 use dynamo_sim::trace::DiskFault;
 use dynamo_sim::{TraceEvent, View};
 
+use super::Thing;
 use super::read::{Event, Kind};
-use super::{Source, Thing};
 use crate::canvas::{Canvas, TEXT, cut, label_width};
 use crate::layout::area::Area;
-use crate::letters::hue;
-use crate::phrases::Names;
-use crate::pick::Pick;
 use crate::shape::{Anchor, Item, Point, Shape, Touch};
 
 /// What a diagram is drawn from.

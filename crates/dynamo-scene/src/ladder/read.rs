@@ -7,11 +7,10 @@ use dynamo_core::storage::Removal;
 use dynamo_core::{
     Endpoint, Fact, Key, NodeId, Operation, Outcome, RequestId, Slot, Store, Versions,
 };
+use dynamo_explain::source::Source;
 use dynamo_sim::machine::MachineFault;
 use dynamo_sim::trace::{EventId, Loss, Record};
 use dynamo_sim::{Command, Time, TraceEvent, View};
-
-use super::Source;
 
 /// Which messages are drawn.
 #[derive(Clone, Copy, PartialEq, Eq)]

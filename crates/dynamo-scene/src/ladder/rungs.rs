@@ -1,8 +1,12 @@
 //! Messages as arrows, in the colour of the version that they carry.
 
+use dynamo_analysis::letters::hue;
+use dynamo_analysis::pick::Pick;
 use dynamo_core::id::Subject;
 use dynamo_core::message::MessageKind;
 use dynamo_core::{Message, Store};
+use dynamo_explain::phrases::messages::{lost_message, message_title};
+use dynamo_explain::phrases::{label, messages};
 use dynamo_sim::TraceEvent;
 use dynamo_sim::trace::{Access, EventId, Loss};
 
@@ -10,10 +14,7 @@ use super::Thing;
 use super::paint::{Painter, between};
 use super::read::Kind;
 use crate::layout::area::Area;
-use crate::letters::hue;
 use crate::mark::cross;
-use crate::phrases::{self, label, lost_message, message_title};
-use crate::pick::Pick;
 use crate::shape::Shape;
 
 impl Painter<'_> {
@@ -76,7 +77,7 @@ impl Painter<'_> {
         let is_copy = matches!(source.trace.get(id)?.event, TraceEvent::MessageCopied { .. });
         let mut title = message_title(name, message, is_copy, source.letters, names);
         if let Some(why) = loss {
-            title = lost_message(title, phrases::loss(why));
+            title = lost_message(title, messages::loss(why));
             self.canvas.add("lost", Shape::Path { d: cross(end, 5.0) }).id =
                 format!("loss.{}", id.0);
         } else {

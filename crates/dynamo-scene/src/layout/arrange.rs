@@ -1,12 +1,12 @@
 //! Makes a [`Plan`]: places the nodes, then the clients, then the regions of a partition.
 
+use dynamo_analysis::overview::Mode;
 use dynamo_core::collections::{Map, map};
 use dynamo_sim::View;
+use dynamo_sim::reach::Sides;
 
 use super::plan::Plan;
 use super::{Detail, Seats, Size, Spot, around, clients, lens, nodes, regions};
-use crate::network::Sides;
-use crate::overview::Mode;
 
 /// With more messages in flight or more nodes than this, ways do not go around tiles.
 const MOST_ROUTED: usize = 40;

@@ -2,6 +2,7 @@
 //!
 //! Each has a lane: a free line to a gap between two nodes, through which its arrows enter the ring.
 
+use dynamo_analysis::network;
 use dynamo_core::{ClientId, NodeId};
 use dynamo_sim::View;
 
@@ -12,7 +13,6 @@ use super::plan::{Lane, Place, Plan};
 use super::regions::side_of;
 use super::seats::FEW;
 use super::{MARGIN, turn};
-use crate::network;
 
 /// The distance between two clients.
 const GAP: f64 = 5.0;

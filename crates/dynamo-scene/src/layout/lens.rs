@@ -7,8 +7,11 @@
 
 use std::f64::consts::TAU;
 
+use dynamo_analysis::network;
+use dynamo_analysis::overview::Mode;
 use dynamo_core::ring::Position;
 use dynamo_core::{NodeId, Ring, Strategy};
+use dynamo_explain::phrases::members::standing;
 use dynamo_sim::View;
 
 use super::area::Area;
@@ -17,9 +20,6 @@ use super::detail::Detail::{
 };
 use super::nodes::{self, Form, Nodes, Seat, attempt};
 use super::{Seats, Size, angle_of, around, clockwise};
-use crate::network;
-use crate::overview::Mode;
-use crate::phrases::members::standing;
 
 /// The levels of detail of a tile, from the most.
 const LEVELS: [Detail; 9] = [Large, Small, Compact, Narrow, Letters, Mini, Tiny, Name, Number];

@@ -11,6 +11,8 @@
 
 use std::f64::consts::TAU;
 
+use dynamo_analysis::network;
+use dynamo_analysis::overview::Mode;
 use dynamo_core::collections::map;
 use dynamo_core::{NodeId, Ring, Strategy};
 use dynamo_sim::View;
@@ -18,8 +20,6 @@ use dynamo_sim::View;
 use super::area::Area;
 use super::detail::Detail;
 use super::{BAND, CENTRE, MARGIN, Size, angle_of, around, spread_around};
-use crate::network;
-use crate::overview::Mode;
 use crate::shape::Point;
 
 /// The least distance between two cards that show more than a name.

@@ -2,8 +2,10 @@
 
 use std::cell::{OnceCell, RefCell};
 
+use dynamo_analysis::overview::Mode;
 use dynamo_core::collections::Map;
 use dynamo_core::{ClientId, Endpoint, NodeId};
+use dynamo_sim::reach::Sides;
 
 use super::area::{Area, contains};
 use super::detail::Detail;
@@ -11,8 +13,6 @@ use super::lens::Emphasis;
 pub(crate) use super::nodes::Form;
 use super::way::mix;
 use super::{Size, Spot, Way, arc, around, bearing};
-use crate::network::Sides;
-use crate::overview::Mode;
 use crate::shape::Point;
 
 pub(crate) struct Plan {

@@ -5,12 +5,12 @@
 
 use std::f64::consts::TAU;
 
+use dynamo_analysis::overview::Mode;
 use dynamo_sim::View;
 
 use super::area::Area;
 use super::plan::{Place, Plan, Region};
 use super::{around, clockwise, turn};
-use crate::overview::Mode;
 use crate::shape::Point;
 
 /// The angles by which a boundary may bend at the ring, in order of preference.

@@ -1,12 +1,12 @@
 //! Chooses the way between two tiles from a fixed list of curves: the first that touches no other
 //! tile, which its message would otherwise seem to visit.
 
+use dynamo_analysis::overview::Mode;
 use dynamo_core::Endpoint;
 
 use super::area::Area;
 use super::plan::Plan;
 use super::way::{self, Way, mix};
-use crate::overview::Mode;
 use crate::shape::Point;
 
 /// A way touches a tile within the first distance, and is too close for comfort within the second.

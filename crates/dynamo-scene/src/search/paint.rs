@@ -1,18 +1,19 @@
 //! Draws a search: one row for each level, and the two replicas of the key at the bottom.
 
+use dynamo_analysis::letters::{Letters, hue, is_own_label};
+use dynamo_analysis::replicas::Notation;
 use dynamo_core::wire::Hash;
 use dynamo_core::{Versioning, Versions};
+use dynamo_explain::excerpt;
+use dynamo_explain::phrases::text::isolated;
+use dynamo_explain::phrases::{Names, listed};
 use dynamo_sim::trace::Trace;
 use dynamo_sim::{View, english};
 
 use super::spacing::{CardDetail, Demand, Spacing};
 use super::{Level, Search, is_past};
 use crate::canvas::{Canvas, TEXT, cut, label_width};
-use crate::excerpt;
 use crate::layout::area::Area;
-use crate::letters::{Letters, hue, is_own_label};
-use crate::phrases::{Names, isolated, listed};
-use crate::replicas::Notation;
 use crate::shape::{Anchor, Point, Shape, number, place};
 use crate::stage::{fitted, text_width};
 use crate::svg::Picture;

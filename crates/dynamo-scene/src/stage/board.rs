@@ -1,6 +1,8 @@
 //! What is placed in the picture, in this order: the tiles, the arrows between them, and the labels
 //! from the most important. A label that finds no room is left out.
 
+use dynamo_analysis::overview::Overview;
+use dynamo_analysis::pick::Pick;
 use dynamo_core::{Endpoint, Key};
 
 use super::messages::crowd::is_crowd;
@@ -19,8 +21,6 @@ use super::{headline, labels, messages, overlap, ring, scale, selection, tiles};
 use crate::layout::area::Area;
 use crate::layout::plan::Drawn;
 use crate::layout::way::mix;
-use crate::overview::Overview;
-use crate::pick::Pick;
 use crate::shape::Item;
 
 #[derive(Default)]

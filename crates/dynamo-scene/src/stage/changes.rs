@@ -1,11 +1,11 @@
 //! Marks the nodes that know a membership change which is spreading (4.8.1).
 
+use dynamo_analysis::pick::Pick;
 use dynamo_core::NodeId;
 
 use super::parts::scene::Scene;
 use super::tiles::tile::Tile;
 use crate::mark::{question, tick};
-use crate::pick::Pick;
 use crate::shape::{Item, Point, Shape};
 
 /// Whether a node knows the change that is spreading; none if it is not concerned.

@@ -1,7 +1,9 @@
 //! The line above the ring: the focused key, and how its versions relate. That is a conflict, the
 //! version that replaced it, or a write that last write wins discarded.
 
+use dynamo_analysis::pick::Pick;
 use dynamo_core::RequestId;
+use dynamo_explain::phrases::text::isolated;
 use dynamo_sim::trace::Access;
 
 use super::parts::chip::{Chip, row_items, row_width, shortened_row};
@@ -9,8 +11,6 @@ use super::parts::scene::Scene;
 use super::parts::text::{REGULAR, SMALLEST, centred, fitted, starting, text_width};
 use super::ring::keys;
 use crate::layout::area::Area;
-use crate::phrases::isolated;
-use crate::pick::Pick;
 use crate::shape::{Item, Point};
 
 const GAP: f64 = 4.0;
@@ -31,7 +31,7 @@ fn relation(scene: &Scene<'_>) -> Option<(&'static str, Vec<Wording>)> {
     let chips = |puts: &[RequestId]| {
         let numbers = scene.letters.numbers(puts.iter().copied());
         let chip = |it: &usize| Chip {
-            hue: crate::letters::hue(*it),
+            hue: dynamo_analysis::letters::hue(*it),
             is_superseded: !scene.letters.versions(&scene.latest).contains(it),
             ..Chip::plain(scene.spelled(&[*it]))
         };

@@ -7,8 +7,12 @@ pub(super) mod held;
 pub(super) mod paths;
 pub(super) mod transfers;
 
+use dynamo_analysis::overview::chronicle::is_transfer;
+use dynamo_analysis::pick::Pick;
 use dynamo_core::id::Subject;
 use dynamo_core::{Duration, Endpoint, Message};
+use dynamo_explain::phrases::messages::lost_message;
+use dynamo_explain::phrases::{label, messages};
 use dynamo_sim::hold;
 use dynamo_sim::trace::{EventId, Loss};
 use dynamo_sim::view::{Flight, LostFlight};
@@ -24,9 +28,6 @@ use super::ring::partition::barrier;
 use crate::layout::Way;
 use crate::layout::area::Area;
 use crate::mark::{cross, drawn_hint, outline, sign};
-use crate::overview::is_transfer;
-use crate::phrases::{self, label, lost_message};
-use crate::pick::Pick;
 use crate::shape::{Item, Point, Shape};
 
 /// With more messages of clients in flight than this, they have no names and no values.
@@ -284,7 +285,7 @@ fn paint_loss(scene: &Scene<'_>, lost: &LostFlight, items: &mut Vec<Item>) {
     let d = cross(way.at(lost_at(scene, (name.from, name.to), &way, lost.why)), 5.0);
     let title = lost_message(
         scene.title(name, &flight.message, flight.copy_of.is_some()),
-        phrases::loss(lost.why),
+        messages::loss(lost.why),
     );
     let item = Item::new(format!("faded.{}", lost.id.0), "lost", Shape::Path { d });
     items.push(Item { faded, ..item.titled(title).picking(Pick::Message(lost.id)) });

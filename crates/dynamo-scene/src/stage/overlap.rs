@@ -1,14 +1,14 @@
 //! The nodes that counted for a put and for a get, so that one sees whether the quorums overlap.
 
+use dynamo_analysis::pick::Pick;
+use dynamo_analysis::quorums::Quorums;
 use dynamo_core::NodeId;
 
-use super::parts::quorum::Quorums;
 use super::parts::room::{Room, beside, inward};
 use super::parts::scene::Scene;
 use super::parts::text::{SMALLEST, centred, text_width};
 use super::tiles::tile::Tile;
 use crate::layout::area::Area;
-use crate::pick::Pick;
 use crate::shape::{Item, Point, Shape, number, place};
 
 /// A quorum's ID, the class of its colour, its label, its nodes, and how far it reaches around them.

@@ -1,12 +1,12 @@
 //! The button that crashes or restarts a node, and the larger target that a finger gets for it.
 
+use dynamo_analysis::pick::Pick;
 use dynamo_core::NodeId;
 
 use super::parts::room::FINGER;
 use super::parts::scene::Scene;
 use super::tiles::tile::Tile;
 use crate::layout::area::Area;
-use crate::pick::Pick;
 use crate::shape::{Item, Shape, place};
 
 /// The beginning of the IDs of a node's power button and of its targets.

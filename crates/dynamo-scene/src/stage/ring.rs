@@ -9,6 +9,8 @@ pub(super) mod zones;
 use std::f64::consts::TAU;
 use std::fmt::Display;
 
+use dynamo_analysis::overview::{Mode, Overview};
+use dynamo_analysis::pick::Pick;
 use dynamo_core::collections::Map;
 use dynamo_core::ring::{Position, Range};
 use dynamo_core::{NodeId, Ring, Strategy};
@@ -18,9 +20,7 @@ use super::parts::scene::Scene;
 use super::parts::text::{SMALLEST, centred, fitted_name};
 use crate::layout::plan::{Form, Plan};
 use crate::layout::{angle_of, clockwise};
-use crate::overview::{Mode, Overview};
 use crate::palette::node_class;
-use crate::pick::Pick;
 use crate::shape::{Item, Shape, place};
 
 /// The most ranges or tokens that are separate items.

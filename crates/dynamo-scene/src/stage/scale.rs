@@ -1,6 +1,8 @@
 //! Explains a ring that is magnified or striped, and names the small nodes that play a part.
 
+use dynamo_analysis::pick::Pick;
 use dynamo_core::{NodeId, Strategy};
+use dynamo_explain::phrases::machines::SignKind;
 
 use super::parts::room::{Room, edges, inward, touching};
 use super::parts::scene::Scene;
@@ -11,8 +13,6 @@ use super::tiles::tile::Tile;
 use crate::layout::area::Area;
 use crate::layout::detail::Detail;
 use crate::layout::plan::{Form, Plan};
-use crate::phrases::machines::SignKind;
-use crate::pick::Pick;
 use crate::shape::{Item, Point, Shape};
 
 /// The ID of the link between the magnified ring and the true one.

@@ -2,6 +2,7 @@
 
 use std::f64::consts::TAU;
 
+use dynamo_analysis::pick::Pick;
 use dynamo_core::{NodeId, Timer};
 use dynamo_sim::Time;
 
@@ -10,7 +11,6 @@ use super::parts::scene::Scene;
 use super::parts::text::{SMALLEST, starting, text_width};
 use super::tiles::tile::Tile;
 use crate::layout::arc;
-use crate::pick::Pick;
 use crate::shape::{Item, Point, Shape};
 
 /// What a node does when its handoff timer fires.

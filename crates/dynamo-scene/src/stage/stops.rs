@@ -1,6 +1,13 @@
 //! The areas that take clicks and keyboard focus, and what a screen reader says of each.
 
+use dynamo_analysis::condition::copies;
+use dynamo_analysis::network;
+use dynamo_analysis::overview::Overview;
+use dynamo_analysis::pick::Pick;
+use dynamo_analysis::replicas::Status;
 use dynamo_core::{ClientId, NodeId};
+use dynamo_explain::phrases;
+use dynamo_explain::phrases::{Names, WAITING, machines, members};
 use dynamo_sim::english;
 use dynamo_sim::script::Quoted;
 use dynamo_sim::trace::Access;
@@ -16,11 +23,6 @@ use super::ring::partition;
 use super::tiles::context;
 use super::{changes, power, ring};
 use crate::layout::area::Area;
-use crate::network;
-use crate::overview::Overview;
-use crate::phrases::{self, Names, WAITING, machines, members};
-use crate::pick::Pick;
-use crate::replicas::{self, Status};
 use crate::shape::{Item, Touch};
 use crate::stage::labels::side_label;
 
@@ -150,7 +152,7 @@ fn state(scene: &Scene<'_>, board: &Board, node: NodeId, view: &NodeView) -> Str
         parts.push(side_label(scene.plan.sides.side(node) + 1));
     }
     parts.extend(machines::signs(view).into_iter().map(|sign| sign.said));
-    let mut owners: Vec<NodeId> = replicas::hints(view).map(|(owner, ..)| owner).collect();
+    let mut owners: Vec<NodeId> = copies::hints(view).map(|(owner, ..)| owner).collect();
     owners.dedup();
     owners.reverse();
     if !owners.is_empty() {

@@ -9,6 +9,7 @@ pub(super) mod nodes;
 mod texts;
 pub(super) mod tile;
 
+use dynamo_analysis::pick::Pick;
 use dynamo_core::{ClientId, Endpoint};
 
 use self::tile::Tile;
@@ -20,7 +21,6 @@ use super::parts::trail::Trail;
 use crate::layout::area::Area;
 use crate::layout::detail::Detail;
 use crate::layout::plan::{Form, Place, Plan};
-use crate::pick::Pick;
 
 /// By how much a tile with a long value may become wider, from the most.
 const WIDER: [f64; 3] = [52.0, 24.0, 0.0];

@@ -1,5 +1,6 @@
 //! The timer on which the next event depends: on the unanswered message, or at the hint.
 
+use dynamo_analysis::wait::Wait;
 use dynamo_core::{Endpoint, NodeId, Timer};
 use dynamo_sim::hold;
 
@@ -10,7 +11,6 @@ use super::ring::partition::barrier;
 use super::selection::dial;
 use crate::layout::area::Area;
 use crate::shape::{Item, Point};
-use crate::wait::Wait;
 
 /// The height of a label, and its width without text.
 const HEIGHT: f64 = 24.0;
@@ -70,7 +70,7 @@ fn labels(scene: &Scene<'_>, wait: &Wait) -> Vec<Label> {
         Timer::Probe(_) => "probe",
         _ => "timeout",
     };
-    let left = |now| format!("{name} in {}", crate::phrases::length(wait.due.since(now)));
+    let left = |now| format!("{name} in {}", dynamo_explain::phrases::length(wait.due.since(now)));
     let widest = format!("{name} in 00 ms");
     let countdown = wait.is_for_hint().then(|| Label::new(&left(scene.view.moment.time), &widest));
     countdown.into_iter().chain([Label::new(name, name), Label::new("", "")]).collect()

@@ -2,9 +2,9 @@
 
 use std::ops::Range;
 
+use dynamo_analysis::replicas::merged;
 use dynamo_core::{Key, Value};
-use dynamo_scene::json::{Notation, fields, items, offset, syntax_error};
-use dynamo_scene::replicas::merged;
+use dynamo_merge::json::{Notation, fields, items, offset, syntax_error};
 use dynamo_sim::View;
 
 use crate::commands::proposal::{is_shopping_list, written};

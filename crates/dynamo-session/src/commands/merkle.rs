@@ -1,14 +1,14 @@
 //! The experiment of the Merkle mode: store many keys, let a replica fall behind, and compare trees.
 
+use dynamo_analysis::condition::Copies;
+use dynamo_analysis::network::reaches;
+use dynamo_analysis::overview::Spoke;
 use dynamo_core::collections::Map;
 use dynamo_core::knob::Knob;
 use dynamo_core::merkle::FAN_OUT;
 use dynamo_core::message::MessageKind;
 use dynamo_core::ring::Partition;
 use dynamo_core::{ClientId, Config, Key, NodeId, RequestId, Strategy, Strictness, Value};
-use dynamo_scene::condition::Copies;
-use dynamo_scene::network::reaches;
-use dynamo_scene::overview::Spoke;
 use dynamo_sim::script::{
     ContextChoice, MessageFault, MessageRef, OperationCommand, OperationKind, Setting,
 };

@@ -1,7 +1,7 @@
 //! The commands in a node's inspector, apart from Crash and Restart.
 
 use dynamo_core::{Change, NodeId};
-use dynamo_scene::words::command_help;
+use dynamo_explain::phrases::command_help;
 use dynamo_sim::machine::MachineFault;
 use dynamo_sim::script::{COMMANDS, MAX_NODES};
 use dynamo_sim::{Command, View};

@@ -42,7 +42,7 @@ pub(crate) fn is_offered(run: &SharedRun, view: &View, command: &Command) -> boo
 
 /// Whether a zone has a node that is up, or one that is down.
 pub fn zone_has(view: &View, setup: &Setup, zone: &Zone, is_up: bool) -> bool {
-    let zone_of = |id| setup.zone(id).or_else(|| dynamo_scene::network::zone(view, id));
+    let zone_of = |id| setup.zone(id).or_else(|| dynamo_analysis::network::zone(view, id));
     view.nodes.iter().any(|(id, node)| node.is_up() == is_up && zone_of(*id) == Some(zone))
 }
 

@@ -2,10 +2,10 @@
 
 pub(crate) mod partition;
 
+use dynamo_analysis::network::reaches;
 use dynamo_core::{
     Change, ClientId, Key, Member, NodeId, RequestId, Strategy, Strictness, Value, Versioning,
 };
-use dynamo_scene::network::reaches;
 use dynamo_sim::script::{
     ContextChoice, MAX_CLIENTS, MAX_NODES, OperationCommand, OperationKind, Setting,
 };

@@ -1,9 +1,9 @@
 //! Chooses what the request form of free play leaves open, so that the picture stays simple.
 
+use dynamo_analysis::network::clients;
+use dynamo_analysis::replicas::merged;
 use dynamo_core::{ClientId, Endpoint, NodeId};
 use dynamo_scene::layout::Layout;
-use dynamo_scene::network::clients;
-use dynamo_scene::replicas::merged;
 use dynamo_sim::reach::{are_all_open, are_partitioned};
 use dynamo_sim::script::{Cut, OperationCommand, OperationKind};
 use dynamo_sim::{Command, View};

@@ -1,7 +1,7 @@
 //! The slides of a presented lesson: each question, then its run and its answer.
 
+use dynamo_explain::steps::lines;
 use dynamo_lessons::{Act, Goal};
-use dynamo_scene::steps::lines;
 use dynamo_sim::script::Trigger;
 use dynamo_sim::{Moment, Script};
 

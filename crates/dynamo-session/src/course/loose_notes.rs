@@ -1,8 +1,8 @@
 //! Keeps the notes of automatic steps through edits. Such a note only says which command its step
 //! follows, so it could pass to a similar step, or be left without one.
 
-use dynamo_scene::steps::Step;
-use dynamo_scene::steps::notes::{Note, Target, anchors};
+use dynamo_explain::steps::Step;
+use dynamo_explain::steps::notes::{Note, Target, anchors};
 use dynamo_sim::Script;
 
 use crate::trace::shared::SharedRun;

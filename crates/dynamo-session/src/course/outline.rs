@@ -9,8 +9,8 @@ mod lesson;
 mod question;
 mod text;
 
-use dynamo_scene::steps::lines;
-use dynamo_scene::steps::notes::Note;
+use dynamo_explain::steps::lines;
+use dynamo_explain::steps::notes::Note;
 use dynamo_sim::script::Trigger;
 use dynamo_sim::{Moment, Script};
 

@@ -2,9 +2,9 @@
 //! author can tell whether the ticked answer is still right.
 
 use dynamo_core::{Sibling, wire};
-use dynamo_scene::steps::naming::{Naming, Style};
-use dynamo_scene::steps::outcome::Report;
-use dynamo_scene::steps::{Kind, Step};
+use dynamo_explain::steps::naming::{Naming, Style};
+use dynamo_explain::steps::outcome::Report;
+use dynamo_explain::steps::{Kind, Step};
 use dynamo_sim::script::{Cut, FaultKind, MessageFault};
 use dynamo_sim::trace::{Access, Ended};
 use dynamo_sim::{Command, View, hold};

@@ -1,6 +1,6 @@
 //! What is open. `session/activity.rs` moves through it, and `route.rs` gives it an address.
 
-use dynamo_scene::steps::notes::Note;
+use dynamo_explain::steps::notes::Note;
 use dynamo_sim::Script;
 use dynamo_sim::history::{Saved, Tree};
 

@@ -1,6 +1,6 @@
 //! Names the change between two states of a document, for Undo and Redo.
 
-use dynamo_scene::steps;
+use dynamo_explain::steps;
 use dynamo_sim::script::Line;
 use itertools::Itertools;
 

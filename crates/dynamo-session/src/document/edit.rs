@@ -4,8 +4,8 @@ use std::mem::swap;
 use std::rc::Rc;
 
 use dynamo_core::{Change, Duration, Ring, Strategy};
+use dynamo_explain::steps::notes::Note;
 use dynamo_lab::health::variant::Variant;
-use dynamo_scene::steps::notes::Note;
 use dynamo_sim::history::{BranchError, Place, Tree};
 use dynamo_sim::script::{Line, Trigger};
 use dynamo_sim::{Command, Moment, Script, Time};

@@ -3,9 +3,9 @@
 
 use std::rc::Rc;
 
+use dynamo_analysis::letters::{letter, parse_label};
 use dynamo_core::{Key, RequestId};
-use dynamo_scene::letters::{letter, parse_label};
-use dynamo_scene::steps::notes::Note;
+use dynamo_explain::steps::notes::Note;
 use dynamo_sim::history::{Place, Tree};
 use dynamo_sim::script::OperationKind;
 use dynamo_sim::view::Labels;

@@ -1,6 +1,6 @@
 //! Changes, deletes and moves steps. The later steps keep their order, notes and branches.
 
-use dynamo_scene::steps::{Step, lines};
+use dynamo_explain::steps::{Step, lines};
 use dynamo_sim::history::{Place, Tree};
 use dynamo_sim::script::Line;
 use dynamo_sim::{Command, Moment, Script};

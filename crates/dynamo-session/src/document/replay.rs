@@ -12,8 +12,8 @@ mod suggestion;
 mod without;
 
 use dynamo_core::{Key, RequestId};
-use dynamo_scene::steps::{Step, lines};
-use dynamo_scene::words::Names;
+use dynamo_explain::phrases::Names;
+use dynamo_explain::steps::{Step, lines};
 use dynamo_sim::{Moment, Time, View, reach};
 
 use super::rearrange::Rearranged;

@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
 use dynamo_core::wire;
-use dynamo_scene::steps::lines;
+use dynamo_explain::steps::lines;
 use dynamo_sim::history::{Place, Tree};
 use dynamo_sim::script::Line;
 use serde::{Deserialize, Serialize};

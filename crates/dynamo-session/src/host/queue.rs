@@ -4,7 +4,7 @@
 
 use dynamo_check::audit::Anomaly;
 use dynamo_core::{ClientId, Duration, NodeId};
-use dynamo_scene::steps::Kind;
+use dynamo_explain::steps::Kind;
 use dynamo_sim::script::{MAX_COMMANDS, Trigger};
 use dynamo_sim::{Command, Moment, ParseError, Script, Setup, Time};
 

@@ -1,10 +1,10 @@
 //! The get that precedes a merge: whether one is needed, and why it has returned no siblings.
 
+use dynamo_analysis::account::Account;
+use dynamo_analysis::replicas::merged;
 use dynamo_core::{Key, NodeId, RequestId};
-use dynamo_scene::replicas::merged;
-use dynamo_scene::steps::versions;
-use dynamo_scene::words::listed;
-use dynamo_sim::account::Account;
+use dynamo_explain::phrases::listed;
+use dynamo_explain::steps::versions;
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{View, reach};
 

@@ -1,9 +1,9 @@
 //! How a run is shown. Examples, lessons, steps and the tour all ask for one of these.
 
+use dynamo_analysis::overview::Mode;
+use dynamo_explain::steps::notes::Note;
+use dynamo_explain::steps::{Kind, Step};
 use dynamo_lessons::Tab;
-use dynamo_scene::overview::Mode;
-use dynamo_scene::steps::notes::Note;
-use dynamo_scene::steps::{Kind, Step};
 
 use crate::trace::shared::SharedRun;
 

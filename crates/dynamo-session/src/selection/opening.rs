@@ -1,7 +1,7 @@
 //! What is selected when a run opens.
 
+use dynamo_analysis::pick::Pick;
 use dynamo_core::Key;
-use dynamo_scene::pick::Pick;
 use dynamo_sim::history::Bookmark;
 use dynamo_sim::{Command, Moment, Script};
 

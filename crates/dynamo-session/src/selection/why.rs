@@ -3,19 +3,19 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
+use dynamo_analysis::account::Origin;
+use dynamo_analysis::causality::Question;
 use dynamo_core::{Key, NodeId, RequestId};
-use dynamo_scene::words::causes::numbered;
-use dynamo_sim::account::Origin;
-use dynamo_sim::explain::Question;
+use dynamo_explain::causes::numbered;
+use dynamo_explain::walkthrough::sources::{flag, result};
+use dynamo_explain::walkthrough::{Picture, Step, Story, Walkthrough};
 use dynamo_sim::trace::{Ended, EventId};
 use dynamo_sim::{Moment, TraceEvent, View};
 
 use crate::merge::dropped;
 use crate::selection::Selection;
-use crate::trace::asked::{self, flag, result};
+use crate::trace::asked;
 use crate::trace::shared::SharedRun;
-pub use crate::trace::walkthrough::Story;
-use crate::trace::walkthrough::{Picture, Step, Walkthrough};
 
 /// What an explanation is about.
 #[derive(Clone, Debug, PartialEq)]
@@ -36,7 +36,8 @@ pub enum Subject {
 impl Subject {
     /// What answers a question.
     pub fn of(run: &SharedRun, question: Question) -> Subject {
-        match result(run, &question).filter(|_| flag(run, &question).is_none()) {
+        let found = result(&run.get(), &question);
+        match found.filter(|_| flag(&run.audit(), &question).is_none()) {
             None => Subject::Story(question),
             Some((_, found)) if found.len() > 1 => Subject::Draft(question),
             Some((id, _)) => Subject::Request { id, story: None },
@@ -129,7 +130,7 @@ impl Answer {
 
 /// The steps of a request in a view. The answer of a merge also says what that has lost.
 pub fn walkthrough(run: &SharedRun, view: &View, request: RequestId) -> Option<Walkthrough> {
-    let mut walkthrough = Walkthrough::of(run, view, request)?;
+    let mut walkthrough = run.walkthrough(view, request)?;
     if let Some((_, Ended::Stored, _)) = view.requests.get(&request)?.ended
         && let Some(loss) = dropped(view, request).first()
     {
@@ -170,8 +171,8 @@ impl Why {
             }
             subject @ (Subject::Story(question) | Subject::Draft(question)) => {
                 let story = match subject {
-                    Subject::Draft(_) => Story::draft(run, focus, question),
-                    _ => Story::of(run, focus, question),
+                    Subject::Draft(_) => run.story_draft(focus, question),
+                    _ => run.story(focus, question),
                 };
                 (asked::key(run, question), numbered(&story.told), Answer::Story(story.into()))
             }
@@ -222,6 +223,6 @@ fn step_numbers(run: &SharedRun, walkthrough: &Walkthrough) -> Vec<(EventId, Opt
 
 /// The key of a workload's request, if the question is about its response.
 pub(crate) fn workload_key(run: &SharedRun, question: &Question) -> Option<Key> {
-    let (request, _) = result(run, question)?;
+    let (request, _) = result(&run.get(), question)?;
     run.index().key_of(request).filter(|_| !run.index().is_scripted(request)).cloned()
 }

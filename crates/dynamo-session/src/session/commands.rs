@@ -1,7 +1,7 @@
 //! Applies the user's commands at the playhead, and plays them to their result.
 
+use dynamo_analysis::overview::shares;
 use dynamo_core::{Change, ClientId, Duration};
-use dynamo_scene::overview::shares;
 use dynamo_sim::script::OperationCommand;
 use dynamo_sim::trace::Refused;
 use dynamo_sim::{Command, Moment, TraceEvent};

@@ -4,8 +4,8 @@
 pub(crate) mod explanation;
 pub(crate) mod question;
 
+use dynamo_analysis::pick::Pick;
 use dynamo_core::RequestId;
-use dynamo_scene::pick::Pick;
 use dynamo_sim::Moment;
 use dynamo_sim::history::PickName;
 use dynamo_sim::trace::loads::has_workload;

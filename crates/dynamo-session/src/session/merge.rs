@@ -3,13 +3,14 @@
 use std::rc::Rc;
 
 use dynamo_core::{ClientId, Key, RequestId, Value};
+use dynamo_merge::Draft;
 use dynamo_sim::script::OperationCommand;
 use dynamo_sim::{Command, Moment, View};
 
 use super::{Input, Session};
 use crate::commands::forms::PutOptions;
 use crate::commands::presets;
-use crate::merge::{Draft, Merging, put, reading};
+use crate::merge::{Merging, put, reading};
 use crate::selection::topic::Topic;
 use crate::trace::shared::SharedRun;
 use crate::trace::stops;

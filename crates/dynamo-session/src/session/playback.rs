@@ -1,7 +1,7 @@
 //! Moves the playhead: to a moment, by events or steps, or to an event that is searched for.
 
+use dynamo_analysis::pick::Pick;
 use dynamo_core::Duration;
-use dynamo_scene::pick::Pick;
 use dynamo_sim::trace::{Condition, EventId};
 use dynamo_sim::{Moment, Time};
 

@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
+use dynamo_analysis::account::Origin;
+use dynamo_analysis::causality::Question;
 use dynamo_core::RequestId;
 use dynamo_lab::health::variant::Variant;
-use dynamo_sim::account::Origin;
-use dynamo_sim::explain::Question;
 use dynamo_sim::history::{Saved, Tree};
 use dynamo_sim::trace::loads::has_workload;
 use dynamo_sim::{Moment, View};

@@ -1,8 +1,8 @@
 //! Changes what the user looks at.
 
+use dynamo_analysis::pick::Pick;
 use dynamo_core::{ClientId, Key, NodeId};
 use dynamo_lessons::Tab;
-use dynamo_scene::pick::Pick;
 
 use super::Session;
 use crate::selection::Mode;

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use dynamo_core::NodeId;
-use dynamo_scene::steps::Subject;
+use dynamo_explain::steps::Subject;
 use dynamo_sim::{Moment, View};
 
 use super::{Input, Interrupts, Merge, Session};

@@ -4,7 +4,7 @@
 use std::cell::OnceCell;
 use std::rc::Rc;
 
-use dynamo_scene::steps::Kind;
+use dynamo_explain::steps::Kind;
 use dynamo_sim::script::MessageFault;
 use dynamo_sim::{Command, Moment, View, hold, reach};
 

@@ -1,9 +1,9 @@
 //! An explanation shows the moment that it speaks of: later, the ring may contradict it.
 
+use dynamo_analysis::causality::Question;
+use dynamo_analysis::pick::Pick;
 use dynamo_core::RequestId;
-use dynamo_scene::pick::Pick;
 use dynamo_sim::Moment;
-use dynamo_sim::explain::Question;
 use dynamo_sim::trace::EventId;
 
 use super::{Playback, Session};

@@ -2,8 +2,8 @@
 
 use dynamo_core::Key;
 use dynamo_core::collections::Set;
+use dynamo_explain::steps::Subject;
 use dynamo_lessons::{Act, Lesson, Tab};
-use dynamo_scene::steps::Subject;
 use dynamo_sim::script::Trigger;
 use dynamo_sim::{Moment, Run, Script, Time, View};
 

@@ -3,10 +3,10 @@
 
 use std::rc::Rc;
 
+use dynamo_analysis::condition::has_departed;
+use dynamo_analysis::pick::Pick;
 use dynamo_core::NodeId;
-use dynamo_scene::condition::has_departed;
-use dynamo_scene::pick::Pick;
-use dynamo_scene::words::machines;
+use dynamo_explain::phrases::machines;
 use dynamo_sim::{Command, Moment, TraceEvent};
 
 use super::Shown;

@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
+use dynamo_analysis::causality::Question;
 use dynamo_check::audit::health::Outcome;
 use dynamo_lab::health::variant::Variant;
 use dynamo_lab::health::{Interval, Timeline, interval_for};
-use dynamo_sim::explain::Question;
 use dynamo_sim::script::{Trigger, Workload};
 use dynamo_sim::trace::EventId;
 use dynamo_sim::{Command, Moment, Script, Time};

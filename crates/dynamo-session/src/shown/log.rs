@@ -3,7 +3,7 @@
 use dynamo_core::id::Subject;
 use dynamo_core::message::{GetOutcome, PutOutcome};
 use dynamo_core::{Message, Operation, Outcome, RequestId, Sibling, Slot, Store};
-use dynamo_scene::words::{ended_after, label, refusal};
+use dynamo_explain::phrases::{ended_after, label, refusal};
 use dynamo_sim::script::MessageFault;
 use dynamo_sim::trace::{Access, Ended};
 use dynamo_sim::transcript::{Row, unknown_outcome};

@@ -1,10 +1,11 @@
 //! What the ring cannot show of a node: why it suspects another, and what it waits for.
 
+use dynamo_analysis::account::Account;
 use dynamo_core::id::{Subject, TaskKind};
 use dynamo_core::{Endpoint, Fact, NodeId, Operation, RequestId, Timer};
+use dynamo_explain::phrases::length;
 use dynamo_scene::stage::{FLUSHES_BUFFER, SCANS_FOR_HINTS};
-use dynamo_scene::words::{instant, length};
-use dynamo_sim::account::Account;
+use dynamo_sim::english::instant;
 use dynamo_sim::trace::EventId;
 use dynamo_sim::view::NodeView;
 use dynamo_sim::{Moment, Time, TraceEvent};

@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
+use dynamo_analysis::compare::{Aspect, differences};
+use dynamo_analysis::letters::Letters;
 use dynamo_check::audit::AuditedTallies;
 use dynamo_core::{Key, RequestId};
-use dynamo_scene::compare::{Aspect, differences};
-use dynamo_scene::letters::Letters;
 use dynamo_sim::history::{Cursor, Place};
 use dynamo_sim::trace::tally::{Counter, differs_since};
 use dynamo_sim::{Moment, View};

@@ -2,9 +2,9 @@
 
 use std::fmt;
 
+use dynamo_analysis::letters::hue;
 use dynamo_core::{Key, RequestId, Versions};
-use dynamo_scene::excerpt;
-use dynamo_scene::letters::hue;
+use dynamo_explain::excerpt;
 use dynamo_sim::trace::{Access, Started};
 use itertools::Itertools;
 

@@ -2,10 +2,11 @@
 
 use std::rc::Rc;
 
+use dynamo_analysis::account::Account;
+use dynamo_analysis::pick::Pick;
+use dynamo_analysis::replies;
 use dynamo_core::RequestId;
-use dynamo_scene::pick::Pick;
-use dynamo_scene::words::{Tone, setback, tone};
-use dynamo_sim::account::Account;
+use dynamo_explain::phrases::{Tone, setback, tone};
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{View, english};
 
@@ -13,8 +14,8 @@ use super::sight::{Magnifier, Sight};
 use crate::document::replay::{Difference, Replayed, Verdict, latency, returned};
 use crate::selection::{Mode, Selection};
 use crate::session::{Session, VALUES_STAY};
+use crate::trace::flags;
 use crate::trace::shared::SharedRun;
-use crate::trace::{flags, replies};
 
 /// One command in both runs.
 pub struct Comparison {

@@ -10,9 +10,9 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use dynamo_analysis::network;
 use dynamo_core::{ClientId, Key, NodeId, Ring, Shared};
 use dynamo_scene::layout::{Seats, Size};
-use dynamo_scene::network;
 use dynamo_sim::links::Cuts;
 use dynamo_sim::view::NodeView;
 use dynamo_sim::{Setup, View};

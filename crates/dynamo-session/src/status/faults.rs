@@ -1,10 +1,10 @@
 //! The faults that are in effect, each with the commands that end it.
 
+use dynamo_analysis::condition::{NodeFault, link_resets};
 use dynamo_core::NodeId;
 use dynamo_core::config::Detector;
-use dynamo_scene::condition::{NodeFault, link_resets};
-use dynamo_scene::steps::blocked_links;
-use dynamo_scene::words::Names;
+use dynamo_explain::phrases::Names;
+use dynamo_explain::steps::blocked_links;
 use dynamo_sim::script::Rate;
 use dynamo_sim::{Command, View, hold, reach};
 use itertools::Itertools;

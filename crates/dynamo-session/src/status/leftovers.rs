@@ -1,9 +1,9 @@
 //! What no repair undoes: lost writes, resurrected values and conflicts.
 
+use dynamo_analysis::replicas::merged;
 use dynamo_check::audit::Anomaly;
 use dynamo_core::{ClientId, Key, RequestId};
-use dynamo_scene::replicas::merged;
-use dynamo_scene::steps::versions;
+use dynamo_explain::steps::versions;
 use dynamo_sim::View;
 use dynamo_sim::trace::Ended;
 

@@ -1,9 +1,9 @@
 //! The membership change that is unfinished.
 
+use dynamo_analysis::condition::{Stall, unfinished};
 use dynamo_core::{Change, NodeId};
-use dynamo_scene::condition::{Stall, unfinished};
-use dynamo_scene::steps::obstacles::{EVERY_MEMBER, failed_transfer};
-use dynamo_scene::words::{Names, members};
+use dynamo_explain::phrases::{Names, members};
+use dynamo_explain::steps::obstacles::{EVERY_MEMBER, failed_transfer};
 use dynamo_sim::{Command, View, english};
 
 use super::{Concern, Problem, Remedy, named};

@@ -1,9 +1,9 @@
 //! The hints that wait, and the replicas that stay out of date, with their causes.
 
+use dynamo_analysis::condition::{NodeFault, Obstacle};
 use dynamo_core::{ClientId, Key, NodeId, RequestId, Store, Timer};
-use dynamo_scene::condition::{NodeFault, Obstacle};
-use dynamo_scene::steps::obstacles::repair_wait;
-use dynamo_scene::steps::versions;
+use dynamo_explain::steps::obstacles::repair_wait;
+use dynamo_explain::steps::versions;
 use dynamo_sim::trace::DiskFault;
 use dynamo_sim::{Command, Moment, TraceEvent, View, english};
 

@@ -1,7 +1,7 @@
 //! One pass over all disks, which finds the replicas that differ.
 
+use dynamo_analysis::condition::{Copies, NodeFault, Stored};
 use dynamo_core::{Key, NodeId, RequestId, Store};
-use dynamo_scene::condition::{Copies, NodeFault, Stored};
 use dynamo_sim::{View, reach};
 
 use super::distinct;

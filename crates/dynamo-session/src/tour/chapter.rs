@@ -1,7 +1,7 @@
 //! The chapters of the tour. Each has a cluster of its own, and its button leads to the next.
 
+use dynamo_analysis::overview::Mode;
 use dynamo_core::quorum::Quorum;
-use dynamo_scene::overview::Mode;
 use dynamo_sim::chance::Seed;
 use dynamo_sim::{Script, Setup};
 

@@ -7,10 +7,10 @@ mod markup;
 mod reads;
 mod writes;
 
+use dynamo_analysis::account::{Account, Statement, Words};
+use dynamo_analysis::replicas::{Notation, merged};
 use dynamo_core::{Key, NodeId, RequestId, Versioning};
-use dynamo_scene::replicas::{Notation, merged};
-use dynamo_scene::steps::{Kind, Step, Subject, versions};
-use dynamo_sim::account::{Account, Statement, Words};
+use dynamo_explain::steps::{Kind, Step, Subject, versions};
 use dynamo_sim::view::RequestView;
 use dynamo_sim::{View, english};
 

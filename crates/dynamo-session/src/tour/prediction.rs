@@ -1,8 +1,8 @@
 //! The question that each chapter asks before one of its steps. No answer is recorded as the right
 //! one: the run decides, so the verdict also holds after a detour.
 
+use dynamo_analysis::replicas::merged;
 use dynamo_core::{Key, NodeId, RequestId};
-use dynamo_scene::replicas::merged;
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{Moment, View};
 

@@ -19,8 +19,8 @@ mod quorums;
 
 use dynamo_core::knob::Knob;
 use dynamo_core::{ClientId, Key, NodeId, RequestId, Strictness, Value};
+use dynamo_explain::steps::versions;
 use dynamo_lessons::Tab;
-use dynamo_scene::steps::versions;
 use dynamo_sim::machine::MachineFault;
 use dynamo_sim::script::{ContextChoice, OperationCommand, OperationKind, Setting};
 use dynamo_sim::{Command, View, hold};

@@ -1,35 +1,19 @@
 //! What a question of "Why?" is about.
 
-use dynamo_check::audit::Flag;
+use dynamo_analysis::causality::Question;
+use dynamo_analysis::letters::Letters;
 use dynamo_core::{ClientId, Key, RequestId};
-use dynamo_sim::TraceEvent;
-use dynamo_sim::explain::Question;
-use dynamo_sim::trace::Ended;
+use dynamo_explain::walkthrough::sources::{Sources, flag, result};
+use dynamo_explain::walkthrough::{Story, Walkthrough};
+use dynamo_sim::View;
 
 use crate::trace::shared::SharedRun;
 
-/// What is wrong with the result in question.
-pub(crate) fn flag(run: &SharedRun, question: &Question) -> Option<Flag> {
-    run.audit().flags().iter().rfind(|flag| *question == Question::Event(flag.event)).cloned()
-}
-
-/// The request whose result a question is about, and the puts whose versions it returned.
-pub(crate) fn result(run: &SharedRun, question: &Question) -> Option<(RequestId, Vec<RequestId>)> {
-    let Question::Event(id) = question else { return None };
-    match &run.get().trace().get(*id)?.event {
-        TraceEvent::OperationEnded { request, ended: Ended::Found { siblings } } => {
-            Some((*request, siblings.iter().map(|sibling| sibling.request).collect()))
-        }
-        TraceEvent::OperationEnded { request, .. } => Some((*request, Vec::new())),
-        _ => None,
-    }
-}
-
 /// The request whose result is in question, or whose write was lost.
 pub fn request(run: &SharedRun, question: &Question) -> Option<RequestId> {
-    match flag(run, question) {
+    match flag(&run.audit(), question) {
         Some(flag) => Some(flag.request),
-        None => Some(result(run, question)?.0),
+        None => Some(result(&run.get(), question)?.0),
     }
 }
 
@@ -42,4 +26,39 @@ pub fn request_named(name: &str) -> Option<RequestId> {
 /// The key of that request.
 pub(crate) fn key(run: &SharedRun, question: &Question) -> Option<Key> {
     run.index().key_of(request(run, question)?).cloned()
+}
+
+impl SharedRun {
+    /// The steps of a request in a view of this run, unless it has not begun.
+    pub fn walkthrough(&self, view: &View, request: RequestId) -> Option<Walkthrough> {
+        self.with_sources(|sources| Walkthrough::of(sources, view, request))
+    }
+
+    /// The answer to a question, with the faults that replays confirm.
+    pub fn story(&self, focus: Option<&Key>, question: &Question) -> Story {
+        let letters = self.letters_in(focus, question);
+        self.with_sources(|sources| Story::of(sources, &letters, question))
+    }
+
+    /// The same before its replays, and so without its faults.
+    pub(crate) fn story_draft(&self, focus: Option<&Key>, question: &Question) -> Story {
+        let letters = self.letters_in(focus, question);
+        self.with_sources(|sources| Story::draft(sources, &letters, question))
+    }
+
+    fn letters_in(&self, focus: Option<&Key>, question: &Question) -> Letters {
+        self.index().letters(key(self, question).as_ref().or(focus))
+    }
+
+    fn with_sources<T>(&self, explain: impl FnOnce(&Sources<'_>) -> T) -> T {
+        let index = self.index();
+        explain(&Sources {
+            run: &self.get(),
+            audit: &self.audit(),
+            steps: index.steps.all(),
+            outages: &index.outages,
+            commands: &index.acts,
+            start: self.start(),
+        })
+    }
 }

@@ -1,17 +1,16 @@
 //! The results of the checks up to a moment of the run.
 
+use dynamo_analysis::causality::Question;
 use dynamo_check::audit::{Anomaly, Flag};
 use dynamo_check::cursor::CheckCursor;
 use dynamo_check::diagnosis::diagnose;
 use dynamo_core::NodeId;
-use dynamo_scene::steps::explanation::opening;
-use dynamo_scene::words;
-use dynamo_sim::explain::Question;
+use dynamo_explain::phrases;
+use dynamo_explain::steps::explanation::opening;
 use dynamo_sim::trace::EventId;
 use dynamo_sim::{Finding, Moment, Setup, View, english};
 
 use crate::trace::shared::SharedRun;
-use crate::trace::walkthrough::Walkthrough;
 use crate::words::capitalized_unless_name;
 
 /// The result of one check.
@@ -122,7 +121,7 @@ impl Findings {
 
     fn opening(&mut self, run: &SharedRun, view: &View, finding: &Finding) -> Option<String> {
         if finding.check == "liveness" {
-            return Some(Walkthrough::of(run, view, finding.request?)?.answer);
+            return Some(run.walkthrough(view, finding.request?)?.answer);
         }
         let is_about = |flag: &&Flag| match finding.check {
             "durability" | "overlap" | "register" | "sessions" => {
@@ -168,12 +167,12 @@ fn rows(findings: &[Finding], setup: &Setup) -> Vec<FindingRow> {
     let mut rows = Vec::new();
     for status in ["violated", "excused", "counted", "not-yet-due", "ok"] {
         for finding in findings.iter().filter(|it| it.status.name() == status) {
-            let check = words::check(finding.check);
+            let check = phrases::check(finding.check);
             rows.push(FindingRow {
                 name: finding.check,
                 title: check.as_ref().map_or(finding.check, |check| check.title),
                 status,
-                word: words::status(status).map_or(status, |(word, _)| word),
+                word: phrases::status(status).map_or(status, |(word, _)| word),
                 opening: None,
                 sentence: capitalized(finding.sentence().unwrap_or_default(), setup),
                 about: check.map_or("", |check| check.sentence),
@@ -193,7 +192,7 @@ fn capitalized(sentence: String, setup: &Setup) -> String {
 
 #[cfg(test)]
 mod tests {
-    use dynamo_scene::words;
+    use dynamo_explain::phrases;
     use dynamo_sim::Run;
 
     #[test]
@@ -232,7 +231,7 @@ mod tests {
     #[test]
     fn every_check_says_what_it_promises() {
         for name in dynamo_check::NAMES {
-            assert!(words::check(name).is_some(), "{name}");
+            assert!(phrases::check(name).is_some(), "{name}");
         }
     }
 }

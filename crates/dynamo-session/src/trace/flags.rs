@@ -4,7 +4,7 @@ use std::fmt::Display;
 
 use dynamo_check::audit::{Anomaly, Flag};
 use dynamo_core::RequestId;
-use dynamo_scene::words::Names;
+use dynamo_explain::phrases::Names;
 use dynamo_sim::View;
 
 use crate::trace::shared::SharedRun;

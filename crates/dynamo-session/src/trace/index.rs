@@ -5,12 +5,12 @@
 mod keys;
 
 use super::partitions::Partitions;
+use dynamo_analysis::letters::Letters;
+use dynamo_analysis::overview::Chronicle;
+use dynamo_analysis::pick::Pick;
 use dynamo_core::{ClientId, Endpoint, Fact, Key, NodeId, Operation, Outcome, RequestId};
-use dynamo_scene::letters::Letters;
-use dynamo_scene::overview::Chronicle;
-use dynamo_scene::pick::Pick;
-use dynamo_scene::steps::Steps;
-use dynamo_scene::words::Names;
+use dynamo_explain::phrases::Names;
+use dynamo_explain::steps::Steps;
 use dynamo_sim::history::admission::Admission;
 use dynamo_sim::trace::{DiskFault, Ended, EventId, Record, Trace};
 use dynamo_sim::transcript::{self, DotNames, Row, RowFilter};

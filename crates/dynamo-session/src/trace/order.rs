@@ -1,7 +1,7 @@
 //! The order of a run's commands, steps and events.
 
 use dynamo_core::{Key, RequestId};
-use dynamo_scene::steps::{Kind, Step, lines};
+use dynamo_explain::steps::{Kind, Step, lines};
 use dynamo_sim::script::{Line, OperationCommand, Trigger};
 use dynamo_sim::trace::EventId;
 use dynamo_sim::{Command, Moment, Script, Time, TraceEvent};

@@ -3,15 +3,16 @@
 use std::cell::{Ref, RefCell};
 use std::rc::{Rc, Weak};
 
+use dynamo_analysis::condition::Copies;
+use dynamo_analysis::inspect::exchange::Exchange;
+use dynamo_analysis::overview::{Mode, Overview, Placement, Rumour};
+use dynamo_analysis::pick::Pick;
 use dynamo_check::audit::Audit;
 use dynamo_check::audit::health::Health;
 use dynamo_core::{ClientId, Duration, Key};
-use dynamo_scene::condition::Copies;
-use dynamo_scene::inspect::exchange::Exchange;
-use dynamo_scene::overview::{Mode, Overview, Placement, Rumour};
-use dynamo_scene::pick::Pick;
-use dynamo_scene::steps::obstacles::one_sided;
-use dynamo_scene::steps::{self, Caption, Ending, Kind, Repair};
+use dynamo_explain::steps;
+use dynamo_explain::steps::obstacles::one_sided;
+use dynamo_explain::steps::{Caption, Ending, Kind, Repair};
 use dynamo_sim::history::admission::Admission;
 use dynamo_sim::script::MAX_TIME;
 use dynamo_sim::trace::{EVENT_WORK, EventId, Refused};

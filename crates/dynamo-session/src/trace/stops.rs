@@ -5,11 +5,11 @@ mod awaited;
 mod effects;
 pub(crate) mod script;
 
+use dynamo_analysis::causality::Question;
+use dynamo_analysis::overview::Mode;
 use dynamo_core::{ClientId, Duration};
+use dynamo_explain::steps::{Step, explanation};
 use dynamo_lessons::{Act, End, Event, Lesson, ViewOption};
-use dynamo_scene::overview::Mode;
-use dynamo_scene::steps::{Step, explanation};
-use dynamo_sim::explain::Question;
 use dynamo_sim::trace::{Access, EventId};
 use dynamo_sim::{Moment, Run, Time, View, hold};
 

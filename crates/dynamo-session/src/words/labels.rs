@@ -1,8 +1,8 @@
 //! Plain labels for the keywords of a script. Controls show the label and keep the keyword as their
 //! value.
 
+use dynamo_explain::phrases::sloppy_with_primaries;
 use dynamo_lab::picture::{STRATEGY_1, STRATEGY_2, STRATEGY_3};
-use dynamo_scene::words::sloppy_with_primaries;
 
 /// The label of a command.
 pub fn command(name: &str) -> &str {

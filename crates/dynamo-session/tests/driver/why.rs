@@ -1,10 +1,10 @@
 //! Reads "Why?" as the page shows it.
 
-use dynamo_session::selection::why::{self, Story, Subject};
+use dynamo_analysis::causality::Question;
+use dynamo_explain::walkthrough::Step;
+use dynamo_session::selection::why::{self, Subject};
 use dynamo_session::trace::shared::SharedRun;
-use dynamo_session::trace::walkthrough::Step;
 use dynamo_sim::View;
-use dynamo_sim::explain::Question;
 use dynamo_sim::trace::EventId;
 
 /// The opening sentence for a result, then each line after the title of its step. A story also has
@@ -16,7 +16,7 @@ pub fn lines(run: &SharedRun, view: &View, result: EventId) -> Vec<String> {
             (walkthrough.answer, walkthrough.steps)
         }
         Subject::Story(question) | Subject::Draft(question) => {
-            let story = Story::of(run, None, &question);
+            let story = run.story(None, &question);
             (story.opening, story.steps)
         }
     };

@@ -1,8 +1,8 @@
 //! What the ring shows of dropped messages, outages and lessons.
 
+use dynamo_analysis::pick::Pick;
 use dynamo_core::Duration;
 use dynamo_scene::layout::Size;
-use dynamo_scene::pick::Pick;
 use dynamo_scene::shape::{Item, Touch};
 use dynamo_session::course::study::{Reader, Study};
 use dynamo_session::selection::Mode;
@@ -185,7 +185,7 @@ fn a_put_during_a_join_shows_a_quorum_of_both_sets() {
 fn a_review_shows_the_solved_exercise_without_grading_it() {
     let view = |it: &Session| it.document.run.get().view_at(it.playhead());
     let review = lesson("three-ways-to-cut-a-ring", 5);
-    assert_eq!(dynamo_scene::overview::share_range(&view(&review).ring), [19, 20]);
+    assert_eq!(dynamo_analysis::overview::share_range(&view(&review).ring), [19, 20]);
     let back = review.reduce(Action::Read(Reader::Turns(3)));
     assert!(!back.is_step_over() && !back.results(back.document.study().unwrap()).is_graded(4));
     let restored = view(&lesson("a-busy-friday", 8));

@@ -1,10 +1,10 @@
 //! All keys: tokens and weights.
 
-use dynamo_core::{NodeId, Strategy};
-use dynamo_scene::overview::shares::{
+use dynamo_analysis::overview::shares::{
     alternatives, name, poor_gain, spread, with_one_hashed_token,
 };
-use dynamo_scene::overview::{share, share_range};
+use dynamo_analysis::overview::{share, share_range};
+use dynamo_core::{NodeId, Strategy};
 
 use super::*;
 

@@ -1,6 +1,6 @@
 //! Every caption of an author is shown for long enough to be read.
 
-use dynamo_scene::steps::notes::Note;
+use dynamo_explain::steps::notes::Note;
 use dynamo_session::host::figure;
 use dynamo_session::selection::Mode;
 use dynamo_session::session::{Clock, Playback, Select, Session};

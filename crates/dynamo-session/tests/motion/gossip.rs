@@ -1,8 +1,8 @@
 //! A viewer can follow the news from node to node, and sees that a suspicion does not spread.
 
+use dynamo_analysis::gossip;
+use dynamo_analysis::pick::Pick;
 use dynamo_core::NodeId;
-use dynamo_scene::gossip;
-use dynamo_scene::pick::Pick;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::selection::Mode;
 use dynamo_session::selection::topic::Topic;

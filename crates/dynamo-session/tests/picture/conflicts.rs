@@ -1,12 +1,12 @@
 //! A still picture tells a conflict, its merge and what last write wins discarded.
 
 use crate::integration::driver;
+use dynamo_analysis::causality::Question;
 use dynamo_check::report;
 use dynamo_check::summary::Summary;
+use dynamo_explain::walkthrough;
 use dynamo_scene::layout::Size;
-use dynamo_session::selection::why;
 use dynamo_session::session::{Navigate, Playback, Session};
-use dynamo_sim::explain::Question;
 use dynamo_sim::{Moment, Time, TraceEvent};
 
 use super::{Picture, SIZES};
@@ -34,11 +34,11 @@ fn texts(session: &Session, size: Size, id: &str) -> String {
     own.filter_map(|it| it.shape.text()).collect::<Vec<_>>().join(" ")
 }
 
-fn why_of_last_result(session: &Session) -> why::Story {
+fn why_of_last_result(session: &Session) -> walkthrough::Story {
     let shared = &session.document.run;
     let is_end = |it: &TraceEvent| matches!(it, TraceEvent::OperationEnded { .. });
     let last = shared.get().trace().iter().rfind(|it| is_end(&it.1.event)).unwrap().0;
-    why::Story::of(shared, None, &Question::Event(last))
+    shared.story(None, &Question::Event(last))
 }
 
 #[test]

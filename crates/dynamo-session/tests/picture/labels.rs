@@ -1,8 +1,8 @@
 //! What the stage must not leave out: values on a phone, contexts, and labels where they belong.
 
+use dynamo_analysis::pick::Pick;
 use dynamo_core::Key;
 use dynamo_scene::layout::Size;
-use dynamo_scene::pick::Pick;
 use dynamo_session::session::{Navigate, Playback, Select, Session, Touring};
 use dynamo_session::shown::sight::{Frame, Sight};
 use dynamo_session::tour::chapter::Chapter;

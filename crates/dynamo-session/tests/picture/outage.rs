@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use dynamo_analysis::overview::{Placement, Prediction, Risk};
 use dynamo_core::{ClientId, Duration, Key};
-use dynamo_scene::overview::{Placement, Prediction, Risk};
 use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{Moment, Run};

@@ -5,11 +5,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::f64::consts::TAU;
 
+use dynamo_analysis::condition::{Copies, has_departed};
+use dynamo_analysis::pick::Pick;
+use dynamo_analysis::replicas::{Role, Status, statuses};
 use dynamo_core::{Key, Message, NodeId, Store};
-use dynamo_scene::condition::{Copies, has_departed};
 use dynamo_scene::layout::{Size, angle_of};
-use dynamo_scene::pick::Pick;
-use dynamo_scene::replicas::{Role, Status, statuses};
 use dynamo_scene::shape::{Item, Point, Shape};
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::selection::Mode;
@@ -412,7 +412,7 @@ fn modulo_hashing_is_compared_on_the_stored_keys() {
     // Modulo 3 the keys are on 1, 2, 0, 1, 2, 0, and modulo 4 on 2, 3, 0, 1, 2, 3.
     let before = at(&script, 0.5);
     let placement = before.document.run.placement(&view(&before), None).clone();
-    let forecast = dynamo_scene::overview::Forecast::of(&view(&before), &placement.inventory);
+    let forecast = dynamo_analysis::overview::Forecast::of(&view(&before), &placement.inventory);
     assert_eq!(forecast.map(|it| (it.ring, it.modulo)), Some((2, 3)));
     let after = picture(&at(&script, 9.0), Mode::Keys, SIZES[0]);
     let lines =

@@ -3,11 +3,11 @@
 
 use std::collections::BTreeSet;
 
+use dynamo_analysis::pick::Pick;
 use dynamo_core::{Endpoint, Key, NodeId, Versions};
-use dynamo_scene::pick::Pick;
+use dynamo_explain::phrases::Names;
+use dynamo_explain::steps::Step;
 use dynamo_scene::shape::Item;
-use dynamo_scene::steps::Step;
-use dynamo_scene::words::Names;
 use dynamo_session::selection::Mode;
 use dynamo_session::session::{Navigate, Playback, Select, Session};
 use dynamo_session::shown::sight::{Frame, Sight};

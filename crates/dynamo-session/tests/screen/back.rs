@@ -1,11 +1,11 @@
 //! The entries of the history, in a model of a browser.
 
+use dynamo_analysis::causality::Question;
 use dynamo_session::address::entries::{Browser, Entries, Entry, Place};
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::merge::unmerged;
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Action, Clock, Explain, Layer, Merge, Playback, Select, Session};
-use dynamo_sim::explain::Question;
 
 use super::{assert_same_picture, clicks};
 use crate::integration::driver::{Case, Dice, after, after_all, clicked, key, script, view};

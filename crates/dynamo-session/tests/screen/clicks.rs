@@ -1,7 +1,8 @@
 //! Seeded clicks that open, turn and close layers.
 
+use dynamo_analysis::causality::Question;
+use dynamo_analysis::pick::Pick;
 use dynamo_core::{NodeId, RequestId};
-use dynamo_scene::pick::Pick;
 use dynamo_session::commands::premise::choices::menu;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::merge::unmerged;
@@ -11,7 +12,6 @@ use dynamo_session::selection::why;
 use dynamo_session::session::{Action, Explain, Merge, Replaying, Select, Session};
 use dynamo_session::trace::order::Way;
 use dynamo_sim::TraceEvent;
-use dynamo_sim::explain::Question;
 use dynamo_sim::trace::EventId;
 
 use crate::integration::driver::{Dice, after, clicked, command, key, view};

@@ -1,12 +1,13 @@
 //! What a link opens, also after a chat or a mail program has damaged it.
 
+use dynamo_analysis::causality::Question;
+use dynamo_explain::walkthrough::sources;
 use dynamo_lab::health::variant::Variant;
 use dynamo_session::address::options::{Screen, with_options};
 use dynamo_session::address::repair::Repaired;
 use dynamo_session::address::{embedded_fragment, left_out};
 use dynamo_session::commands::premise::Premise;
 use dynamo_session::session::{Branching, Explain, Layer, Playback, Replaying, Select, Session};
-use dynamo_sim::explain::Question;
 use dynamo_sim::{Moment, Time};
 
 use super::clicks::results;
@@ -70,8 +71,7 @@ fn an_explanation_of_the_second_run_of_a_comparison_comes_back() {
     let compared =
         traffic("clients=1 rate=5 keys=2", 2).reduce(Branching::Vary(Variant::Quorum(1, 1)));
     let other = compared.document.comparison.clone().expect("a second run").run;
-    let is_result =
-        |id: &_| dynamo_session::trace::asked::result(&other, &Question::Event(*id)).is_some();
+    let is_result = |id: &_| sources::result(&other.get(), &Question::Event(*id)).is_some();
     let result = (0..).map(dynamo_sim::trace::EventId).find(is_result).expect("a result");
     let why = compared.reduce(Explain::WhyInOther(result)).reduce(Explain::Step(2));
     let again = reloaded(&why);

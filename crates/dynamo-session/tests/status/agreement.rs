@@ -3,10 +3,11 @@
 
 use std::collections::BTreeSet;
 
+use dynamo_analysis::overview::Rumour;
+use dynamo_analysis::replicas;
+use dynamo_analysis::replicas::{Role, statuses};
 use dynamo_core::NodeId;
 use dynamo_scene::layout::Size;
-use dynamo_scene::overview::Rumour;
-use dynamo_scene::replicas::{self, Role, statuses};
 use dynamo_session::commands::merkle::{Experiment, MerkleStep};
 use dynamo_session::selection::topic::Topic;
 use dynamo_session::session::{Action, Input, Playback, Select, Session};

@@ -1,7 +1,7 @@
 //! States in which the parts of a screen could easily disagree.
 
+use dynamo_analysis::replicas::merged;
 use dynamo_core::NodeId;
-use dynamo_scene::replicas::merged;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::selection::Mode;
 use dynamo_session::session::{Action, Input, Navigate, Playback, Select, Session};

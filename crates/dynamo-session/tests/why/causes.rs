@@ -1,21 +1,21 @@
 //! "Why?" opens with what decided a result, and offers the run without that.
 
+use dynamo_analysis::account::Account;
+use dynamo_analysis::causality::Question;
+use dynamo_analysis::pick::Pick;
 use dynamo_check::audit::health::Outcome;
 use dynamo_core::NodeId;
-use dynamo_scene::pick::Pick;
-use dynamo_scene::steps::explanation::delay;
+use dynamo_explain::steps::explanation::delay;
+use dynamo_explain::walkthrough::Part;
 use dynamo_session::commands::premise::Premise;
 use dynamo_session::commands::premise::choices::{Choice, menu};
-use dynamo_session::selection::why::{self, Answer, Story};
+use dynamo_session::selection::why::{self, Answer};
 use dynamo_session::session::{Explain, Playback, Replaying, Select, Session};
 use dynamo_session::shown::health::Report;
 use dynamo_session::shown::replay::Comparison;
 use dynamo_session::shown::sight::{Frame, Sight};
 use dynamo_session::trace::asked;
-use dynamo_session::trace::walkthrough::Part;
 use dynamo_sim::Moment;
-use dynamo_sim::account::Account;
-use dynamo_sim::explain::Question;
 use dynamo_sim::trace::Ended;
 
 use crate::integration::answers::{assert_says, explanation};
@@ -63,7 +63,7 @@ impl Asked {
     }
 
     fn events(&self) -> String {
-        let story = Story::of(&self.session.document.run, None, &self.question);
+        let story = self.session.document.run.story(None, &self.question);
         Vec::from_iter(story.told.into_iter().map(|event| event.text)).join("\n")
     }
 

@@ -1,15 +1,14 @@
 //! Replays test the opening of "Why?" for every request of seeded stories from free play's buttons.
 
+use dynamo_analysis::account::Account;
+use dynamo_analysis::causality::Question;
 use dynamo_core::{NodeId, RequestId};
 use dynamo_session::commands::premise::Premise;
-use dynamo_session::selection::why::{Story, Subject};
+use dynamo_session::selection::why::Subject;
 use dynamo_session::session::{Replaying, Session};
 use dynamo_session::tour::chapter::free_play;
 use dynamo_session::trace::shared::SharedRun;
-use dynamo_session::trace::walkthrough::Walkthrough;
-use dynamo_sim::account::Account;
 use dynamo_sim::chance::Seed;
-use dynamo_sim::explain::Question;
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{Command, Moment, Setup, View};
 
@@ -105,11 +104,11 @@ fn course_without(session: &Session, lines: Vec<usize>, id: RequestId) -> Option
 fn opening(run: &SharedRun, view: &View, question: Question) -> (String, Vec<usize>) {
     let (text, faults) = match Subject::of(run, question) {
         Subject::Request { id, .. } => {
-            let steps = Walkthrough::of(run, view, id).expect("a request");
+            let steps = run.walkthrough(view, id).expect("a request");
             (steps.answer, steps.faults)
         }
         Subject::Story(question) | Subject::Draft(question) => {
-            let story = Story::of(run, None, &question);
+            let story = run.story(None, &question);
             (story.opening, story.faults)
         }
     };

@@ -8,9 +8,9 @@ use dynamo_core::ring::Replica;
 use dynamo_core::{
     Endpoint, Fact, Message, NodeId, Operation, Outcome, RequestId, Store, Versioning, Versions,
 };
-use dynamo_scene::steps::noted;
+use dynamo_explain::steps::noted;
+use dynamo_explain::walkthrough::{Line, Part, State, Step, Walkthrough};
 use dynamo_session::trace::shared::SharedRun;
-use dynamo_session::trace::walkthrough::{Line, Part, State, Step, Walkthrough};
 use dynamo_sim::trace::{Access, Ended, EventId, Trace};
 use dynamo_sim::{Moment, TraceEvent, View};
 
@@ -337,7 +337,7 @@ fn each_step_has_the_nodes_versions_and_state_that_the_trace_has() {
                 has_ring_changed |= stores_membership_change(trace, EventId(id as u32));
             }
             let (view, facts) = (cursor.view(), &all[&request]);
-            let shown = &Walkthrough::of(&shared, view, request).expect("a request");
+            let shown = &shared.walkthrough(view, request).expect("a request");
             let lines = shown.steps.iter().flat_map(|step| &step.lines).map(Line::to_string);
             let _case =
                 Case(format!("{name}, {request} at {moment}: {:?}", lines.collect::<Vec<_>>()));

@@ -2,13 +2,12 @@
 
 use std::collections::BTreeSet;
 
+use dynamo_analysis::causality::Question;
+use dynamo_analysis::replicas::Notation;
 use dynamo_check::audit::Anomaly;
 use dynamo_core::{Key, NodeId, Operation, RequestId};
-use dynamo_scene::replicas::Notation;
-use dynamo_session::selection::why::Story;
+use dynamo_explain::walkthrough::{Line, Part, Step, Story};
 use dynamo_session::trace::shared::SharedRun;
-use dynamo_session::trace::walkthrough::{Line, Part, Step};
-use dynamo_sim::explain::Question;
 use dynamo_sim::trace::{Access, DiskFault, Ended, EventId};
 use dynamo_sim::{Moment, TraceEvent, View};
 
@@ -34,7 +33,7 @@ fn results(run: &SharedRun) -> Vec<EventId> {
 fn last_story(script: &str) -> (SharedRun, Story) {
     let run = SharedRun::play(script.parse().expect("a script"));
     let last = *results(&run).last().expect("a result");
-    let story = Story::of(&run, None, &Question::Event(last));
+    let story = run.story(None, &Question::Event(last));
     (run, story)
 }
 
@@ -249,7 +248,7 @@ fn the_order_versions_and_pictures_of_a_story_agree_with_the_trace() {
         let conflict = results(run).into_iter().find(|id| found(id).is_some_and(|it| it.len() > 1));
         for id in flagged.into_iter().chain(conflict) {
             let question = Question::Event(id);
-            let story = &Story::of(run, None, &question);
+            let story = &run.story(None, &question);
             let _case = Case(format!("{name}: {}\n{}", story.opening, outline(story)));
             let key = &dynamo_session::trace::asked::key(run, &question).expect("a key");
             let moment = dynamo_session::trace::stops::explanation(run, &question).unwrap();

@@ -1,7 +1,7 @@
 //! A document keeps what is its own: the names of its versions, Share's choices and the request form.
 
 use dynamo_core::Key;
-use dynamo_scene::words::Names;
+use dynamo_explain::phrases::Names;
 use dynamo_session::course::lecture::Presenter;
 use dynamo_session::session::{Action, Navigate, Playback, Presenting, Session};
 use dynamo_session::storage::workspace::Arrival;

@@ -3,10 +3,10 @@
 use std::rc::Rc;
 
 use dynamo_core::ClientId;
+use dynamo_merge::Draft;
 use dynamo_session::address;
 use dynamo_session::course::results::Results;
 use dynamo_session::course::study::{Reader, Study};
-use dynamo_session::merge::Draft;
 use dynamo_session::session::{Action, Merge, Session};
 use dynamo_session::storage::homework::{Address, Homework, Setting};
 use dynamo_session::storage::library::{Library, Scope, Storage};

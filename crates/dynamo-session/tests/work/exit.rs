@@ -1,6 +1,6 @@
 //! The end of a presentation leads back to the whole document, from a slide and from its copy.
 
-use dynamo_scene::pick::Pick;
+use dynamo_analysis::pick::Pick;
 use dynamo_session::address;
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Action, Layer, Merge, Navigate, Playback, Presenting, Select};

@@ -402,7 +402,7 @@ impl QuorumKind {
 
 impl TraceEvent {
     /// The protocol event that it notes, and the node or client library that decided it.
-    pub(crate) fn fact(&self) -> Option<(Endpoint, &Fact)> {
+    pub fn fact(&self) -> Option<(Endpoint, &Fact)> {
         match self {
             TraceEvent::Noted { node, fact } => Some(((*node).into(), fact)),
             TraceEvent::ClientNoted { client, fact } => Some(((*client).into(), fact)),

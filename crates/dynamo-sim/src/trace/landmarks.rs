@@ -10,7 +10,7 @@ use crate::script::{Command, Setting};
 
 /// A state that records change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Topic {
+pub enum Topic {
     /// Whether a node is up, paused, slow or fetching the ring.
     Process(NodeId),
     /// The ring that a node or a client library uses.
@@ -19,6 +19,7 @@ pub(crate) enum Topic {
     Suspicion(Endpoint, NodeId),
     /// Partitions and held links.
     Links,
+    /// The kind of failure detector.
     Detector,
 }
 
@@ -56,7 +57,7 @@ pub(super) fn of(records: &[Record]) -> Vec<(u16, Topic)> {
 
 impl Trace {
     /// The last record about a topic before another one that passes a test.
-    pub(crate) fn last_about(
+    pub fn last_about(
         &self,
         wanted: Topic,
         before: EventId,

@@ -7,8 +7,10 @@ use crate::shell::{capture, command};
 const LAYERS: &[&[&str]] = &[
     &["dynamo-samples", "dynamo-seeds"],
     &["dynamo-core"],
-    &["dynamo-sim"],
+    &["dynamo-merge", "dynamo-sim"],
+    &["dynamo-analysis"],
     &["dynamo-check"],
+    &["dynamo-explain"],
     &["dynamo-scene"],
     &["dynamo-lab"],
     &["dynamo-cli", "dynamo-lessons"],

@@ -1,6 +1,6 @@
 //! Decides what the ring shows of a session on a surface. It needs no browser.
 
-use dynamo_scene::pick::Pick;
+use dynamo_analysis::pick::Pick;
 use dynamo_session::selection::Mode;
 use dynamo_session::selection::topic::Topic;
 use dynamo_session::session::Session;

@@ -2,15 +2,14 @@
 
 use std::rc::Rc;
 
+use dynamo_analysis::causality::Question;
+use dynamo_analysis::pick::Pick;
 use dynamo_core::RequestId;
-use dynamo_scene::pick::Pick;
-use dynamo_scene::words::causes::Told;
-use dynamo_scene::words::instant;
-use dynamo_session::selection::why::Story;
+use dynamo_explain::causes::Told;
 use dynamo_session::session::Explain;
 use dynamo_session::shown::{Shown, is_put};
 use dynamo_sim::Moment;
-use dynamo_sim::explain::Question;
+use dynamo_sim::english::instant;
 use dynamo_sim::script::NOT_FOUND_LABEL;
 use dynamo_sim::trace::Access;
 use dynamo_sim::view::RequestView;
@@ -44,7 +43,7 @@ pub(crate) fn Details(DetailsProps { shown, id, until }: &DetailsProps) -> Html 
     let request = view.requests.get(id).filter(|_| *is_open);
     let result = request.and_then(|request| request.ended.as_ref()).map(|(.., result)| *result);
     let told = use_memo(result, |result| {
-        result.map(|id| Story::of(run, None, &Question::Event(id)).told).unwrap_or_default()
+        result.map(|id| run.story(None, &Question::Event(id)).told).unwrap_or_default()
     });
     let content = request.map(|request| {
         let then =

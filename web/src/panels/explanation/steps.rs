@@ -1,7 +1,7 @@
 //! The steps of an explanation, as a list of buttons. Each shows its picture on the ring.
 
+use dynamo_explain::walkthrough::{Line, Part, State, Step};
 use dynamo_session::session::Explain;
-use dynamo_session::trace::walkthrough::{Line, Part, State, Step};
 use yew::prelude::*;
 
 use crate::parts::Chip;

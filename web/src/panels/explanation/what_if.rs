@@ -1,12 +1,12 @@
 //! "What if…" below the steps: the run without the faults of the opening, the setting that changes
 //! the result, and a menu of the others.
 
+use dynamo_analysis::account::Origin;
+use dynamo_analysis::causality::Question;
 use dynamo_session::commands::premise::choices::Choice;
 use dynamo_session::session::Replaying;
 use dynamo_session::shown::Shown;
 use dynamo_session::trace::asked;
-use dynamo_sim::account::Origin;
-use dynamo_sim::explain::Question;
 use gloo_timers::callback::Timeout;
 
 use crate::kit::prelude::*;

@@ -1,8 +1,8 @@
 //! Details of a key: its position, its preference list, and its puts.
 
+use dynamo_analysis::letters::Letters;
 use dynamo_core::Key;
-use dynamo_scene::letters::Letters;
-use dynamo_scene::words::Tone;
+use dynamo_explain::phrases::Tone;
 use dynamo_session::session::Select;
 use dynamo_session::shown::Shown;
 use yew::prelude::*;

@@ -1,8 +1,8 @@
 //! The parts that all inspectors are made of.
 
+use dynamo_analysis::pick::Pick;
 use dynamo_core::NodeId;
-use dynamo_scene::pick::Pick;
-use dynamo_scene::words::Tone;
+use dynamo_explain::phrases::Tone;
 use dynamo_session::session::Select;
 use yew::prelude::*;
 

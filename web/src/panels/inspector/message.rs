@@ -4,12 +4,12 @@ use crate::kit::tag;
 use crate::kit::text::{fact, woven};
 use crate::parts::{key, link, node, time};
 use crate::state::store::Dispatch;
+use dynamo_analysis::pick::Pick;
 use dynamo_core::id::Subject;
 use dynamo_core::message::MessageName;
 use dynamo_core::{Duration, Endpoint, Message, Shared, Store};
-use dynamo_scene::pick::Pick;
-use dynamo_scene::steps::purpose;
-use dynamo_scene::words::label::record_label;
+use dynamo_explain::label::record_label;
+use dynamo_explain::steps::purpose;
 use dynamo_session::commands::message_faults::is_changeable;
 use dynamo_session::session::{Action, Input, Playback};
 use dynamo_session::shown::phrase::Phrase;
@@ -95,7 +95,7 @@ pub(crate) fn inspect(shown: &Shown, dispatch: &Dispatch, id: EventId) -> Html {
             </>
         },
         acts(shown, dispatch, id, &sent.name),
-        tag::hint(dynamo_scene::words::kind(sent.name.kind).sentence),
+        tag::hint(dynamo_explain::phrases::kind(sent.name.kind).sentence),
         facts(all),
         transcript.unwrap_or_default(),
     ])

@@ -4,11 +4,11 @@ mod actions;
 mod beliefs;
 mod disk;
 
+use dynamo_analysis::overview::share;
 use dynamo_core::storage::EngineKind;
 use dynamo_core::{NodeId, Strategy};
-use dynamo_scene::overview::share;
-use dynamo_scene::words::machines::signs;
-use dynamo_scene::words::members::standing;
+use dynamo_explain::phrases::machines::signs;
+use dynamo_explain::phrases::members::standing;
 use dynamo_session::shown::Shown;
 use dynamo_session::shown::node::{timers, waits};
 use dynamo_sim::english;
@@ -108,7 +108,7 @@ fn engine(kind: EngineKind, view: &NodeView) -> String {
         }
         (EngineKind::Log, found) => {
             let records = english::counted(view.records as usize, "record");
-            match found.as_ref().and_then(dynamo_scene::words::recovery_found) {
+            match found.as_ref().and_then(dynamo_explain::phrases::recovery_found) {
                 Some(found) => format!("log of {records}; recovery {found}"),
                 None => format!("log of {records}"),
             }

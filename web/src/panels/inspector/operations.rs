@@ -1,14 +1,14 @@
 //! Requests and how they ended: succeeded, failed or unknown. Word and colour tell these apart.
 
+use dynamo_analysis::causality::Question;
+use dynamo_analysis::pick::Pick;
 use dynamo_core::{Key, RequestId};
-use dynamo_scene::pick::Pick;
-use dynamo_scene::words::{Tone, WAITING, ended_after, tone};
+use dynamo_explain::phrases::{Tone, WAITING, ended_after, tone};
 use dynamo_session::shown::log::writers;
 use dynamo_session::shown::phrase::{Phrase, verb};
 use dynamo_session::shown::{Shown, is_put};
 use dynamo_session::trace::flags;
 use dynamo_sim::english;
-use dynamo_sim::explain::Question;
 use dynamo_sim::trace::{Ended, Started};
 use dynamo_sim::view::RequestView;
 use itertools::Itertools;

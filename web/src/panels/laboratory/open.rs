@@ -2,11 +2,11 @@
 
 use std::rc::Rc;
 
+use dynamo_analysis::causality::Question;
 use dynamo_check::audit::Audit;
 use dynamo_lab::histogram::Example;
 use dynamo_session::session::{Explain, Navigate};
 use dynamo_sim::chance::Seed;
-use dynamo_sim::explain::Question;
 use dynamo_sim::history::{Bookmark, Saved};
 use dynamo_sim::trace::EventId;
 use dynamo_sim::{Run, Script, Time, TraceEvent};

@@ -4,7 +4,7 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
-use dynamo_session::merge::{Comparison, Draft, Line, Rule, Start, folds};
+use dynamo_merge::{Comparison, Draft, Line, Rule, Start, folds};
 use dynamo_sim::english;
 use yew::prelude::*;
 

@@ -1,6 +1,6 @@
 //! What a card shows in one line: a sibling's choice, or the result with its warnings.
 
-use dynamo_session::merge::{Choice, Line, Phrase, Remedy, Row, Warning, Wording};
+use dynamo_merge::{Choice, Line, Phrase, Remedy, Row, Warning, Wording};
 use yew::prelude::*;
 
 use super::cards::Cards;

@@ -1,10 +1,10 @@
 //! "Create a conflict": the user writes what two clients put concurrently.
 
 use dynamo_core::Value;
+use dynamo_merge::value_too_long;
 use dynamo_session::commands::conflict::conflicting_values;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::session::{Action, Input, Session};
-use dynamo_session::words::value_too_long;
 
 use crate::kit::dialog::Dialog;
 use crate::kit::fields::{Field, on_submit, on_type};

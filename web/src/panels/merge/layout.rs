@@ -1,6 +1,6 @@
 //! How the cards of a merge are arranged in the room that they have.
 
-use dynamo_session::merge::Line;
+use dynamo_merge::Line;
 
 /// The narrowest card for a sibling, and one whose head has room for Keep; in pixels.
 const NARROWEST: usize = 136;

@@ -1,7 +1,7 @@
 //! The field that says and chooses how the items of a list are matched.
 
-use dynamo_scene::json::Matching;
-use dynamo_session::merge::{Content, List};
+use dynamo_merge::json::Matching;
+use dynamo_merge::{Content, List};
 
 use super::markup::span;
 use crate::kit::fields::use_select;

@@ -1,8 +1,8 @@
 //! What a merge will store. Runs are deterministic, so the put is simply played on a copy.
 
+use dynamo_analysis::inspect::history::{History, Version};
+use dynamo_analysis::replicas::Notation;
 use dynamo_core::{ClientId, Key, RequestId, Value};
-use dynamo_scene::inspect::history::{History, Version};
-use dynamo_scene::replicas::Notation;
 use dynamo_session::session::{Action, Session};
 use dynamo_sim::View;
 use dynamo_sim::trace::Trace;

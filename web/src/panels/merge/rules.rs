@@ -1,6 +1,7 @@
 //! The buttons that apply a rule to the whole value.
 
-use dynamo_session::merge::{Comparison, Draft, Merging, Rule};
+use dynamo_merge::{Comparison, Draft, Rule};
+use dynamo_session::merge::Merging;
 use yew::prelude::*;
 
 use super::cards::Cards;

@@ -1,7 +1,7 @@
 //! The buttons of All keys and Gossip that add and remove nodes.
 
+use dynamo_analysis::pick::Pick;
 use dynamo_core::{Key, NodeId};
-use dynamo_scene::pick::Pick;
 use dynamo_session::commands::offers::removable;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::shown::Shown;

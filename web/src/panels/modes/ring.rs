@@ -1,7 +1,7 @@
 //! The settings of All keys: tokens per node, the weight of a node, and N.
 
+use dynamo_analysis::overview::shares::{MANY_TOKENS, poor_gain};
 use dynamo_core::{Key, NodeId, Strategy};
-use dynamo_scene::overview::shares::{MANY_TOKENS, poor_gain};
 use dynamo_session::commands::offers::{obstacle, requested_strategy};
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::session::Action;

@@ -1,11 +1,12 @@
 //! Which nodes a put and a get of one key waited for, or would wait for in the worst case.
 
+use dynamo_analysis::account::Account;
+use dynamo_analysis::replicas::{Version, rows};
+use dynamo_analysis::request::latest_request;
 use dynamo_core::ring::{Replica, Role};
 use dynamo_core::{Change, Key, NodeId, RequestId};
+use dynamo_explain::phrases::setback_predicate;
 use dynamo_lab::risks::{Answers, Staleness};
-use dynamo_scene::replicas::{Version, latest_request, rows};
-use dynamo_scene::words::setback_predicate;
-use dynamo_sim::account::Account;
 use dynamo_sim::script::{Setting, Trigger};
 use dynamo_sim::trace::{Access, Ended};
 use dynamo_sim::view::RequestView;

@@ -1,7 +1,7 @@
 //! The two values that a demonstration writes: the user's own, made different from every version.
 
 use dynamo_core::{ClientId, Key, Value};
-use dynamo_scene::json::syntax_error;
+use dynamo_merge::json::syntax_error;
 use dynamo_session::commands::conflict::conflicting_values;
 use dynamo_session::commands::proposal;
 use dynamo_session::shown::written;

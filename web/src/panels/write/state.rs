@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
+use dynamo_analysis::request::latest_request;
 use dynamo_core::{ClientId, Key};
-use dynamo_scene::replicas::latest_request;
 use dynamo_session::commands::forms::{OperationErrors, OperationForm, Verb};
 use dynamo_session::selection::Mode;
 use dynamo_session::session::{Action, Input, Select, Session};

@@ -1,8 +1,8 @@
 //! The number of nodes that know of a change, over time. The list below it is its text equivalent.
 
+use dynamo_analysis::overview::Telling;
 use dynamo_core::Duration;
-use dynamo_scene::overview::Telling;
-use dynamo_scene::words::length;
+use dynamo_explain::phrases::length;
 use dynamo_sim::View;
 use yew::prelude::*;
 

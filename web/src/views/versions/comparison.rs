@@ -1,8 +1,8 @@
 //! Two versions compared: vector clocks entry by entry, dotted versions by dot and context (4.4).
 
+use dynamo_analysis::inspect::history::Version;
+use dynamo_analysis::replicas::{Clock, Dotted, Entry};
 use dynamo_core::Versioning;
-use dynamo_scene::inspect::history::Version;
-use dynamo_scene::replicas::{Clock, Dotted, Entry};
 use itertools::Itertools;
 use yew::prelude::*;
 

@@ -1,12 +1,12 @@
 //! The causal graph as chips with their clocks, and where a clock misrepresents history.
 
+use dynamo_analysis::inspect::history::{Birth, History, Version};
+use dynamo_analysis::letters::{hue, is_own_label};
+use dynamo_analysis::replicas::{Notation, merged};
 use dynamo_check::audit::Discard;
 use dynamo_core::{Key, Operation, RequestId, Versioning, Versions};
-use dynamo_scene::excerpt;
-use dynamo_scene::inspect::history::{Birth, History, Version};
-use dynamo_scene::letters::{hue, is_own_label};
-use dynamo_scene::replicas::{Notation, merged};
-use dynamo_scene::words::Names;
+use dynamo_explain::excerpt;
+use dynamo_explain::phrases::Names;
 use dynamo_session::shown::written;
 use dynamo_sim::trace::Trace;
 use dynamo_sim::{TraceEvent, View, english};

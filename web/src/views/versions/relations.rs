@@ -1,8 +1,8 @@
 //! The graph in words: why it shows dots, and all about a selected version.
 
+use dynamo_analysis::inspect::history::Version;
+use dynamo_analysis::pick::Pick;
 use dynamo_core::{Key, NodeId};
-use dynamo_scene::inspect::history::Version;
-use dynamo_scene::pick::Pick;
 use dynamo_session::session::{Playback, Select};
 use itertools::Itertools;
 use yew::prelude::*;

@@ -1,9 +1,9 @@
 //! The same script under two versioning schemes: what each stores, and what a get returns.
 
+use dynamo_analysis::inspect::history::History;
+use dynamo_analysis::replicas::Notation;
 use dynamo_check::audit::Discard;
 use dynamo_core::{Key, Versioning};
-use dynamo_scene::inspect::history::History;
-use dynamo_scene::replicas::Notation;
 use dynamo_session::selection::step_view::Scheme;
 use dynamo_session::shown::Shown;
 use dynamo_session::trace::shared::SharedRun;

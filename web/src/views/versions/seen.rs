@@ -1,7 +1,7 @@
 //! What the client of each version had seen. Only this is descent: a timestamp or a plain vector
 //! clock can order two versions whose clients knew nothing of each other.
 
-use dynamo_scene::inspect::history::{History, Version};
+use dynamo_analysis::inspect::history::{History, Version};
 use dynamo_sim::View;
 use dynamo_sim::trace::Access;
 use itertools::Itertools;

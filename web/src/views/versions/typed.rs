@@ -1,9 +1,9 @@
 //! Compares any two vector clocks that the user types.
 
+use dynamo_analysis::replicas::{Clock, Entry};
 use dynamo_core::NodeId;
 use dynamo_core::clock::Actor;
 use dynamo_lessons::typed_clock;
-use dynamo_scene::replicas::{Clock, Entry};
 use itertools::Itertools;
 
 use super::comparison::comparison;

@@ -1,6 +1,8 @@
 //! A crowd: so many messages that one cannot be told from the other. They are dots without ways,
 //! signs and words; thousands are only counted.
 
+use dynamo_analysis::letters::hue;
+use dynamo_analysis::pick::Pick;
 use dynamo_core::collections::Map;
 use dynamo_core::{Endpoint, Message};
 use dynamo_sim::View;
@@ -8,9 +10,7 @@ use dynamo_sim::View;
 use super::flight::{direction, part};
 use crate::layout::Size;
 use crate::layout::plan::Plan;
-use crate::letters::hue;
 use crate::mark::{drawn_hint, outline};
-use crate::pick::Pick;
 use crate::shape::{Anchor, Item, Point, Shape, push_place};
 use crate::stage::parts::scene::Scene;
 

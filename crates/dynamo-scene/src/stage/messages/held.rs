@@ -1,15 +1,15 @@
 //! Held messages. Each rests on its way, between the buttons that release it and overtake it.
 //! Among several, only the selected one has buttons, and each of the others is one label.
 
+use dynamo_analysis::pick::Pick;
 use dynamo_core::{Endpoint, NodeId, Store};
+use dynamo_explain::phrases::label;
 use dynamo_sim::trace::EventId;
 use dynamo_sim::view::Flight;
 use dynamo_sim::{View, hold};
 
 use super::{chips, place, size_of};
 use crate::layout::area::Area;
-use crate::phrases::label;
-use crate::pick::Pick;
 use crate::shape::{Item, Shape};
 use crate::stage::parts::room::{FINGER, Room};
 use crate::stage::parts::scene::Scene;

@@ -1,14 +1,14 @@
 //! The lines that a request leaves behind, so that a still picture tells it. Each has the colour of
 //! the version that it carried, and an arrow in its direction.
 
+use dynamo_analysis::pick::Pick;
 use dynamo_core::{Endpoint, Message};
+use dynamo_explain::phrases::messages;
+use dynamo_explain::phrases::messages::lost_message;
 use dynamo_sim::trace::Loss;
 
 use crate::layout::Way;
 use crate::mark::cross;
-use crate::phrases;
-use crate::phrases::lost_message;
-use crate::pick::Pick;
 use crate::shape::{Item, Point, Shape};
 use crate::stage::parts::room::Room;
 use crate::stage::parts::scene::Scene;
@@ -136,7 +136,7 @@ pub(in crate::stage) fn paint(scene: &Scene<'_>, trail: &Trail, items: &mut Vec<
             if why == Loss::Cut && is_passed(scene, &hops, way.at(end), CROSS_CLEARANCE) {
                 continue;
             }
-            let title = lost_message(title, phrases::loss(why));
+            let title = lost_message(title, messages::loss(why));
             let shape = Shape::Path { d: cross(way.at(end), 6.5) };
             items.push(
                 Item::new(format!("lost.{}", hop.id.0), "lost", shape).titled(title).picking(pick),

@@ -2,7 +2,8 @@
 
 use std::fmt::Display;
 
-use crate::phrases::shortened;
+use dynamo_explain::phrases::shortened;
+
 use crate::shape::{Item, Shape};
 use crate::stage::parts::scene::Scene;
 

@@ -1,9 +1,16 @@
 //! What All keys draws besides its spokes: the load on each tile, the moves of a membership change,
 //! the writes in flight, and a legend.
 
+use dynamo_analysis::overview::inventory::State;
+use dynamo_analysis::overview::rebalance::Rebalance;
+use dynamo_analysis::overview::shares::{Shares, has_hashed_tokens, spread};
+use dynamo_analysis::overview::{Damage, Placement, Risk, share};
+use dynamo_analysis::pick::Pick;
 use dynamo_core::collections::Map;
 use dynamo_core::id::Subject;
 use dynamo_core::{Change, Endpoint, Message, NodeId, Ring, Store};
+use dynamo_explain::phrases::members;
+use dynamo_explain::phrases::overview::unit;
 use dynamo_sim::english;
 use dynamo_sim::view::NodeView;
 
@@ -13,12 +20,7 @@ use super::look::{self, Look};
 use super::outage;
 use super::spokes::Spokes;
 use crate::layout::area::Area;
-use crate::overview::shares::{Shares, has_hashed_tokens, spread};
-use crate::overview::{Damage, Placement, Rebalance, Risk, State, share};
 use crate::palette::node_class;
-use crate::phrases::members;
-use crate::phrases::overview::unit;
-use crate::pick::Pick;
 use crate::shape::{Item, Shape};
 use crate::stage::messages::flight::part;
 use crate::stage::parts::room::{Room, beside};
@@ -144,7 +146,7 @@ pub(in crate::stage) fn paint_writes(
     for flight in writes.take(MOST_WRITES) {
         let (from, to) = (flight.name.from, flight.name.to);
         let (Some(write), Endpoint::Node(node)) = (flight.message.as_write(), to) else { continue };
-        let is_new = crate::overview::is_new_to(view, node, write);
+        let is_new = dynamo_analysis::overview::is_new_to(view, node, write);
         let Some(way) = is_new.then(|| plan.way(from, to)).flatten() else { continue };
         let end = if scene.is_fast { None } else { barrier(scene, from, to, &way) };
         let at = way.at(part(flight, view.moment.time) * end.unwrap_or(1.0));

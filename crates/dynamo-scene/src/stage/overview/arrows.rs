@@ -1,12 +1,12 @@
 //! Labelled arrows between the tiles of All keys and Gossip.
 
+use dynamo_analysis::pick::Pick;
 use dynamo_core::NodeId;
 use dynamo_sim::trace::EventId;
 
 use crate::layout::area::Area;
 use crate::layout::plan::Plan;
 use crate::mark::cross;
-use crate::pick::Pick;
 use crate::shape::{Item, Shape};
 use crate::stage::parts::room::{Room, beside};
 use crate::stage::parts::scene::Scene;

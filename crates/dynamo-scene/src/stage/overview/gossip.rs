@@ -1,15 +1,15 @@
 //! What Gossip draws: who told whom of a membership change, or what each node believes about one
 //! of them and why (4.8).
 
+use dynamo_analysis::overview::{Belief, Hop, Reason, Rumour, Telling};
 use dynamo_core::{Endpoint, Message, NodeId};
+use dynamo_explain::phrases::length;
+use dynamo_explain::phrases::members::standing;
+use dynamo_explain::phrases::overview::news;
 use dynamo_sim::view::NodeView;
 
 use super::arrows::Arrow;
 use crate::layout::area::Area;
-use crate::overview::{Belief, Hop, Reason, Rumour, Telling};
-use crate::phrases::length;
-use crate::phrases::members::standing;
-use crate::phrases::overview::news;
 use crate::shape::{Item, Point, Shape};
 use crate::stage::messages::flight::part;
 use crate::stage::parts::room::{Room, edges};

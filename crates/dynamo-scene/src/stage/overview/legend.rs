@@ -1,11 +1,11 @@
 //! Blocks of text in the corners of All keys: the headline, the counts and the legend.
 
+use dynamo_analysis::pick::Pick;
 use dynamo_core::Key;
 
 use super::look::Look;
 use crate::layout::area::Area;
 use crate::layout::plan::Plan;
-use crate::pick::Pick;
 use crate::shape::{Item, Point};
 use crate::stage::parts::room::{Room, edges};
 use crate::stage::parts::text::{SMALLEST, starting, text_width};

@@ -1,7 +1,9 @@
 //! The mark of one replica in All keys. Its shape tells its state without colour.
 
+use dynamo_analysis::overview::Risk;
+use dynamo_analysis::overview::inventory::State;
+
 use crate::layout::area::Area;
-use crate::overview::{Risk, State};
 use crate::shape::{Item, Point, Shape, number, place};
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

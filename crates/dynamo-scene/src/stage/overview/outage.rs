@@ -1,10 +1,10 @@
 //! The texts of All keys during a fault: the keys at risk, and those for which requests work.
 
+use dynamo_analysis::overview::{Inventory, Outage, Predictions, Risk};
 use dynamo_sim::english;
 
 use super::legend::{self, Line};
 use crate::layout::area::Area;
-use crate::overview::{Inventory, Outage, Predictions, Risk};
 use crate::shape::Item;
 use crate::stage::parts::room::{Room, edges};
 use crate::stage::parts::scene::Scene;

@@ -5,17 +5,19 @@
 
 use std::f64::consts::TAU;
 
+use dynamo_analysis::overview::inventory::{Dot, State};
+use dynamo_analysis::overview::{Outage, Placement, Risk, Spoke};
+use dynamo_analysis::pick::Pick;
 use dynamo_core::collections::Map;
 use dynamo_core::{NodeId, Ring};
+use dynamo_explain::phrases::text::isolated;
+use dynamo_explain::phrases::{listed, shortened};
 
 use super::look::{self, Look};
 use crate::layout::area::Area;
 use crate::layout::plan::Plan;
 use crate::layout::{angle_of, clockwise, spread_around, spread_between, turn};
-use crate::overview::{Dot, Outage, Placement, Risk, Spoke, State};
 use crate::palette::node_class;
-use crate::phrases::{isolated, listed, shortened};
-use crate::pick::Pick;
 use crate::shape::{Item, Point, Shape, place};
 use crate::stage::parts::room::{Room, beside};
 use crate::stage::parts::scene::Scene;

@@ -4,13 +4,12 @@
 //!
 //! What the node believes is a view like any other, so it is drawn like any other.
 
+use dynamo_analysis::condition::Copies;
 use dynamo_core::collections::Map;
 use dynamo_core::{Change, Endpoint, Key, NodeId, RequestId};
+use dynamo_explain::phrases::{Names, members};
 use dynamo_sim::View;
 use dynamo_sim::view::NodeView;
-
-use crate::condition::Copies;
-use crate::phrases::{Names, members};
 
 /// In what the belief of a node differs from how things stand.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,11 +1,11 @@
 //! A version as a chip: its name and value on its colour, on a disk, in a message or at a client.
 
 use dynamo_core::{RequestId, Value};
+use dynamo_explain::excerpt;
+use dynamo_explain::phrases::text::isolated;
 
 use super::text::{REGULAR, SMALLEST, centred, ending, starting, text_width, wrapped};
-use crate::excerpt;
 use crate::layout::area::Area;
-use crate::phrases::isolated;
 use crate::shape::{Item, Point};
 
 /// The space before a chip's name, and between two chips without values.

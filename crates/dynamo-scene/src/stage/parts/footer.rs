@@ -1,10 +1,11 @@
 //! The last row of a tile: the quorum of a coordinator, or the context of a client.
 
+use dynamo_analysis::pick::Pick;
+
 use super::chip::{Chip, row_items, row_width, shortened_row};
 use super::text::{REGULAR, SMALLEST, centred, ending, starting, text_width};
 use crate::layout::area::Area;
 use crate::layout::detail::Detail;
-use crate::pick::Pick;
 use crate::shape::{Item, Point, Shape, number, place};
 
 pub(in crate::stage) enum Footer {

@@ -1,11 +1,11 @@
 //! The nodes that the clockwise walk from the focused key meets: its preference list (4.3, 4.6).
 
+use dynamo_analysis::replicas;
+use dynamo_analysis::replicas::Role;
 use dynamo_core::ring::{Position, PreferenceList};
 use dynamo_core::{Key, NodeId};
 use dynamo_sim::View;
 use dynamo_sim::view::RequestView;
-
-use crate::replicas::{self, Role};
 
 /// How many possible fallbacks the walk reaches while the key is selected.
 pub(in crate::stage) const OTHERS: usize = 2;

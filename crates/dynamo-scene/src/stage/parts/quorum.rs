@@ -5,15 +5,15 @@ mod row;
 
 use std::fmt::Display;
 
+use dynamo_analysis::account::{Account, End};
 use dynamo_core::effect::Refusal;
 use dynamo_core::{Endpoint, NodeId, RequestId, Strictness};
+use dynamo_explain::phrases::listed;
 use dynamo_sim::View;
-use dynamo_sim::account::{Account, End};
-use dynamo_sim::trace::{Access, Ended, Trace};
+use dynamo_sim::trace::{Access, Ended};
 use dynamo_sim::view::RequestView;
 
 use super::trail::Trail;
-use crate::phrases::listed;
 
 /// Whether a request has its quorum.
 #[derive(Clone, Copy, PartialEq)]
@@ -78,42 +78,6 @@ impl Quorum {
             self.reason.clone().unwrap_or_else(voters)
         )
     }
-}
-
-/// The nodes that counted toward a request's R or W.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Counted {
-    /// The request.
-    pub request: RequestId,
-    /// R or W.
-    pub needed: u8,
-    /// The nodes.
-    pub nodes: Vec<NodeId>,
-}
-
-impl Counted {
-    /// Those of a request in a view that includes its response, unless no node counted.
-    pub fn of(trace: &Trace, view: &View, request: RequestId) -> Option<Self> {
-        let (needed, nodes) =
-            (view.requests.get(&request)?.started.needed, counted(trace, view, request));
-        (!nodes.is_empty()).then_some(Counted { request, needed, nodes })
-    }
-}
-
-/// The quorums that a picture outlines.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct Quorums {
-    /// That of a put.
-    pub write: Option<Counted>,
-    /// That of a get.
-    pub read: Option<Counted>,
-}
-
-/// The nodes whose responses gave a request its result, in a view that includes that.
-pub fn counted(trace: &Trace, view: &View, request: RequestId) -> Vec<NodeId> {
-    let account = Account::of(trace, view, request);
-    let quorum = account.as_ref().and_then(|account| Some(account.quorum(account.decisive()?)));
-    quorum.iter().flatten().map(|replica| replica.node).collect()
 }
 
 /// The state of the bar, the nodes that count, and the text that replaces them.

@@ -2,26 +2,28 @@
 
 use std::cell::{OnceCell, RefCell};
 
+use dynamo_analysis::gossip::{Phase, Spread};
+use dynamo_analysis::letters::{Letters, hue, is_own_label};
+use dynamo_analysis::overview::Overview;
+use dynamo_analysis::pick::Pick;
+use dynamo_analysis::quorums::Quorums;
+use dynamo_analysis::replicas::Status;
+use dynamo_analysis::wait::Wait;
+use dynamo_analysis::{gossip, replicas};
 use dynamo_check::audit::Discard;
 use dynamo_core::id::{Subject, TaskKind};
 use dynamo_core::message::{GetOutcome, MessageName};
 use dynamo_core::{Duration, Key, Message, NodeId, RequestId, Shared, Value, Versions};
+use dynamo_explain::excerpt;
+use dynamo_explain::phrases::messages::message_title;
+use dynamo_explain::phrases::{Names, listed};
 use dynamo_sim::trace::Access;
 use dynamo_sim::{Time, View};
 
 use super::belief::Difference;
 use super::chip::{Chip, Source, Texts};
 use super::preference::Walk;
-use super::quorum::Quorums;
-use crate::excerpt;
-use crate::gossip::{self, Phase, Spread};
 use crate::layout::plan::Plan;
-use crate::letters::{Letters, hue, is_own_label};
-use crate::overview::Overview;
-use crate::phrases::{Names, listed, message_title};
-use crate::pick::Pick;
-use crate::replicas::{self, Status};
-use crate::wait::Wait;
 
 /// In how many steps something fades.
 const FADES: u64 = 20;

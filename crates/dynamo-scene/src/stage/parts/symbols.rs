@@ -1,10 +1,11 @@
 //! A sample of each kind of thing that is drawn, for the legend.
 
+use dynamo_explain::phrases::badges::Badge;
+
 use super::text::centred;
 use crate::layout::arc;
 use crate::layout::area::Area;
 use crate::mark::{cross, question, tick};
-use crate::phrases::badges::Badge;
 use crate::shape::{Item, Point, Shape};
 
 /// The width and the height of a symbol.

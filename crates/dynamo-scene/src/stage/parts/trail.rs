@@ -3,16 +3,15 @@
 //! It stays in the picture until the next thing happens: another request, a fault, a change of the
 //! network or the membership, or a repair of the key, which leaves its own messages.
 
+use dynamo_analysis::account::Account;
+use dynamo_analysis::overview::chronicle::{is_transfer, transfer_behind};
+use dynamo_analysis::pick::Pick;
 use dynamo_core::id::Subject;
 use dynamo_core::message::MessageName;
 use dynamo_core::{Endpoint, Fact, Key, Message, NodeId, Outcome, RequestId, Shared};
-use dynamo_sim::account::Account;
 use dynamo_sim::trace::{DiskFault, EventId, Loss, Trace};
 use dynamo_sim::view::RequestView;
 use dynamo_sim::{Command, TraceEvent, View};
-
-use crate::overview::{is_transfer, transfer_behind};
-use crate::pick::Pick;
 
 /// How many records before the deletion of a hint are searched for its delivery.
 const MOST_READ: usize = 400;

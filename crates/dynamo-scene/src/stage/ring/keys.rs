@@ -1,8 +1,11 @@
 //! Keys at their positions on the ring: the focused one with a marker and a label, the others as
 //! dots (4.2).
 
+use dynamo_analysis::pick::Pick;
 use dynamo_core::Key;
 use dynamo_core::ring::Position;
+use dynamo_explain::phrases::shortened;
+use dynamo_explain::phrases::text::isolated;
 use dynamo_sim::View;
 
 use super::tokens;
@@ -10,8 +13,6 @@ use crate::layout::area::Area;
 use crate::layout::detail::Detail;
 use crate::layout::plan::{Form, Plan};
 use crate::layout::{angle_of, around, turn};
-use crate::phrases::{isolated, shortened};
-use crate::pick::Pick;
 use crate::shape::{Item, Point, Shape, place};
 use crate::stage::parts::room::{Room, touching};
 use crate::stage::parts::scene::Scene;

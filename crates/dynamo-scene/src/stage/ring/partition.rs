@@ -4,12 +4,12 @@ use std::fmt::Display;
 
 use dynamo_core::Endpoint;
 use dynamo_core::collections::map;
+use dynamo_explain::phrases::{Names, listed};
 
 use crate::layout::Way;
 use crate::layout::area::Area;
 use crate::layout::regions::side_of;
 use crate::mark::cross;
-use crate::phrases::{Names, listed};
 use crate::shape::{Item, Point, Shape, place};
 use crate::stage::labels::side_label;
 use crate::stage::parts::scene::Scene;

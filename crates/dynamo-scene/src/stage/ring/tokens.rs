@@ -1,11 +1,11 @@
 //! The numbers of chosen tokens, on a ring whose nodes are not drawn at their tokens.
 
+use dynamo_analysis::pick::Pick;
 use dynamo_core::NodeId;
 
 use crate::layout::angle_of;
 use crate::layout::area::Area;
 use crate::layout::plan::Form;
-use crate::pick::Pick;
 use crate::shape::{Item, Point};
 use crate::stage::parts::scene::Scene;
 use crate::stage::parts::text::{centred, text_width};

@@ -1,14 +1,14 @@
 //! The line of the walk from the focused key. It is solid up to the last primary and dotted from
 //! there to the fallbacks (4.3, 4.6).
 
+use dynamo_analysis::pick::Pick;
+use dynamo_analysis::replicas::Role;
 use dynamo_core::ring::Position;
 
 use super::{MOST_ITEMS, extent, has_free_tokens};
 use crate::layout::plan::Form;
 use crate::layout::{angle_of, spread};
 use crate::mark::cross;
-use crate::pick::Pick;
-use crate::replicas::Role;
 use crate::shape::{Item, Shape};
 use crate::stage::parts::preference::{Choice, Step, Walk, is_down};
 use crate::stage::parts::scene::Scene;

@@ -2,12 +2,12 @@
 
 use std::f64::consts::TAU;
 
+use dynamo_analysis::network;
 use dynamo_core::{Duration, Zone};
+use dynamo_explain::phrases::length;
 use dynamo_sim::latency::Model;
 
 use crate::layout::plan::{Form, Plan};
-use crate::network;
-use crate::phrases::length;
 use crate::shape::{Item, Shape};
 use crate::stage::parts::scene::Scene;
 

@@ -1,13 +1,14 @@
 //! What the tile of a client says: its last request, what it got, and whether that was right.
 
+use dynamo_analysis::network;
+use dynamo_analysis::pick::Pick;
 use dynamo_core::ClientId;
+use dynamo_explain::phrases;
+use dynamo_explain::phrases::{Tone, shortened};
 use dynamo_sim::trace::{Access, Ended};
 use dynamo_sim::view::RequestView;
 
 use super::content::{Content, Group, Note, Style};
-use crate::network;
-use crate::phrases::{self, Tone, shortened};
-use crate::pick::Pick;
 use crate::stage::labels::side_label;
 use crate::stage::messages::crowd::is_crowd;
 use crate::stage::parts::scene::Scene;

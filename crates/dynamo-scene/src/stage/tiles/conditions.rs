@@ -1,12 +1,13 @@
 //! What is wrong with a node that is up, in words that are seen at any size.
 
+use dynamo_analysis::condition::copies::stores_superseded;
+use dynamo_analysis::condition::{Copies, NodeFault};
 use dynamo_core::NodeId;
 use dynamo_sim::reach;
 use dynamo_sim::view::NodeView;
 
 use super::content::{Note, Style};
 use super::tile::Tile;
-use crate::condition::{Copies, NodeFault, stores_superseded};
 use crate::layout::detail::Detail;
 use crate::shape::Item;
 use crate::stage::parts::room::{Room, beside};

@@ -1,7 +1,8 @@
 //! What the tile of a node or client has to say, before it is fitted to its room.
 
-use crate::phrases::machines::SignKind;
-use crate::pick::Pick;
+use dynamo_analysis::pick::Pick;
+use dynamo_explain::phrases::machines::SignKind;
+
 use crate::shape::{Item, Point};
 use crate::stage::parts::chip::Chip;
 use crate::stage::parts::footer::Footer;

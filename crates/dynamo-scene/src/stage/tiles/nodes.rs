@@ -3,9 +3,15 @@
 
 use std::fmt::Display;
 
+use dynamo_analysis::condition::copies;
+use dynamo_analysis::pick::Pick;
+use dynamo_analysis::replicas;
+use dynamo_analysis::replicas::NOT_REPLICA;
 use dynamo_core::collections::{Map, Set, map};
 use dynamo_core::storage::EngineKind;
 use dynamo_core::{Endpoint, Key, Message, NodeId, Slot, Store, Versioning};
+use dynamo_explain::phrases::machines::SignKind;
+use dynamo_explain::phrases::{Names, machines, members, shortened};
 use dynamo_sim::english;
 use dynamo_sim::view::NodeView;
 
@@ -13,11 +19,6 @@ use super::conditions::{missing_sibling, word};
 use super::content::{Content, Group, Note, State, Style};
 use crate::layout::plan::Form;
 use crate::palette::node_class;
-use crate::phrases::machines::SignKind;
-use crate::phrases::{Names, machines, members, shortened};
-use crate::pick::Pick;
-use crate::replicas;
-use crate::replicas::NOT_REPLICA;
 use crate::stage::parts::belief::said;
 use crate::stage::parts::preference::Choice;
 use crate::stage::parts::scene::Scene;
@@ -142,7 +143,7 @@ pub(in crate::stage) fn card(scene: &Scene<'_>, node: NodeId, state: &NodeView) 
 /// How many replicas of other keys than the focused one a node has, so that it does not look empty.
 fn other_keys(scene: &Scene<'_>, node: NodeId, state: &NodeView) -> Option<Note> {
     let own = usize::from(scene.focus.is_some_and(|it| state.replica(it).is_some()));
-    let count = state.disk.len() - replicas::hints(state).count() - own;
+    let count = state.disk.len() - copies::hints(state).count() - own;
 
     let note = match scene.focus {
         Some(_) => Note::new("keys", Style::Remark, english::counted(count, "other key"))
@@ -174,7 +175,7 @@ fn role(
             })
         })
     };
-    let hints = scene.focus.into_iter().flat_map(|key| replicas::stored(state, key));
+    let hints = scene.focus.into_iter().flat_map(|key| copies::stored(state, key));
     let owners: Vec<NodeId> = hints.filter_map(|(owner, _)| owner).collect::<Set<_>>().into();
     Some(match step.map(|it| (it.choice, english::ordinal(it.rank))) {
         Some((Choice::Primary, rank)) => note(&format!("{rank} replica")).or(rank),
@@ -204,7 +205,7 @@ fn groups(scene: &Scene<'_>, node: NodeId, state: &NodeView, key: &Key) -> Vec<G
     let name = scene.view.name(node);
     let (mut groups, mut owners, mut hinted) = (Vec::new(), Vec::new(), Vec::new());
     let is_unflushed = |store| state.unflushed.contains(&Slot { store, key: key.clone() });
-    for (owner, versions) in replicas::stored(state, key) {
+    for (owner, versions) in copies::stored(state, key) {
         let siblings = versions.siblings().map(|(_, it)| it);
         if let Some(owner) = owner {
             owners.insert(0, owner);
@@ -283,10 +284,10 @@ fn medium(scene: &Scene<'_>, state: &NodeView) -> Option<Note> {
 
 /// The hints for keys that are not in focus.
 fn other_hints(scene: &Scene<'_>, node: NodeId, state: &NodeView) -> Option<Note> {
-    let hints = || replicas::hints(state).filter(|(_, key, _)| Some(*key) != scene.focus);
+    let hints = || copies::hints(state).filter(|(_, key, _)| Some(*key) != scene.focus);
     let owners: Vec<NodeId> = hints().map(|it| it.0).collect::<Set<_>>().into();
     let (count, names) = (hints().count(), scene.names(&owners));
-    let more = if count < replicas::hints(state).count() { "+" } else { "" };
+    let more = if count < copies::hints(state).count() { "+" } else { "" };
     let short = format!("{more}{}", english::counted(count, "hint"));
     let note = Note::new("other-hints", Style::Hint, format!("{short} for {names}")).or(short);
     (count > 0).then(|| {

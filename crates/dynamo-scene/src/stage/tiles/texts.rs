@@ -1,9 +1,10 @@
 //! Chooses one text for each version in a picture. Tiles and messages show that text or only the
 //! version's letter, and different values never have the same text.
 
+use dynamo_analysis::letters::is_own_label;
+use dynamo_explain::excerpt;
+
 use super::tile::Tile;
-use crate::excerpt;
-use crate::letters::is_own_label;
 use crate::stage::parts::chip::{Chip, Space, Texts};
 use crate::stage::parts::scene::Scene;
 

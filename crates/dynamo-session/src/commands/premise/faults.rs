@@ -1,6 +1,7 @@
 //! The faults that a replay can do without: their lines in a script, and their names.
 
-use dynamo_scene::words::{Names, instant};
+use dynamo_explain::phrases::Names;
+use dynamo_sim::english::instant;
 use dynamo_sim::script::{Cut, FaultKind, MessageFault, Trigger};
 use dynamo_sim::{Command, Script, english};
 

@@ -1,9 +1,9 @@
 //! The network partition of free play, and the commands that keep its picture true: every node and
 //! every client is on one side and reaches only that side.
 
+use dynamo_analysis::network;
 use dynamo_core::{Change, ClientId, Endpoint, Key, Member, NodeId};
 use dynamo_scene::layout::Layout;
-use dynamo_scene::network;
 pub(crate) use dynamo_sim::reach::Walk;
 use dynamo_sim::script::Cut;
 use dynamo_sim::{Command, View, english};

@@ -1,6 +1,6 @@
 //! Questions that a script has and its lesson lacks, because an edit has removed their steps.
 
-use dynamo_scene::steps::notes::Note;
+use dynamo_explain::steps::notes::Note;
 
 use super::{Outline, Question, Role};
 use crate::trace::shared::SharedRun;

@@ -3,9 +3,9 @@
 use std::fmt::Write;
 
 use dynamo_core::Duration;
+use dynamo_explain::steps::notes::Note;
 use dynamo_lessons::results::describe;
 use dynamo_lessons::{Act, Lesson, Step, Tab, plain};
-use dynamo_scene::steps::notes::Note;
 use dynamo_sim::script::{Line, Trigger};
 use dynamo_sim::{Script, Setup};
 

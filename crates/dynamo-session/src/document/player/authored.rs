@@ -1,7 +1,7 @@
 //! The captions that an author has written. Automatic ones give way when steps overlap or follow
 //! each other closely. These never do: each is shown, in order, until it can have been read.
 
-use dynamo_scene::steps::notes::Note;
+use dynamo_explain::steps::notes::Note;
 use dynamo_sim::Moment;
 use dynamo_sim::trace::EventId;
 

@@ -15,7 +15,7 @@ use std::mem::Discriminant;
 
 use dynamo_core::Fact;
 use dynamo_core::message::MessageKind;
-use dynamo_scene::steps::{Kind, Plot};
+use dynamo_explain::steps::{Kind, Plot};
 use dynamo_sim::trace::EventId;
 use dynamo_sim::{Moment, TraceEvent};
 

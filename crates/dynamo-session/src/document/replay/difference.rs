@@ -1,8 +1,8 @@
 //! Where a replay first differs from the user's run, and how.
 
+use dynamo_analysis::compare::{Aspect, differences};
 use dynamo_core::{Duration, Key, NodeId, RequestId, Slot, Store};
-use dynamo_scene::compare::{Aspect, differences};
-use dynamo_scene::steps::naming::{Naming, Style};
+use dynamo_explain::steps::naming::{Naming, Style};
 use dynamo_sim::View;
 use dynamo_sim::trace::Access;
 

@@ -1,15 +1,14 @@
 //! How a request ends in a run and in its replay.
 
+use dynamo_analysis::compare::{Aspect, differences};
 use dynamo_check::audit::{Anomaly, Flag};
 use dynamo_core::{Duration, Key, RequestId};
-use dynamo_scene::compare::{Aspect, differences};
-use dynamo_scene::steps::naming::{Naming, Style};
+use dynamo_explain::steps::naming::{Naming, Style};
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{Moment, Time, View};
 use itertools::Itertools;
 
 use crate::trace::shared::SharedRun;
-use crate::trace::walkthrough::Walkthrough;
 
 /// Both runs at a time when the requests in question are over. The user's own comes first.
 pub(crate) struct Outcomes {
@@ -60,7 +59,7 @@ impl Outcomes {
         if let (Some(own), Some(other)) = (returned(&self.views[0], id), returned(replay, id)) {
             return Some(format!("{}’s get returns {other} instead of {own}", id.client));
         }
-        Some(match Walkthrough::of(&self.runs[1], replay, id) {
+        Some(match self.runs[1].walkthrough(replay, id) {
             Some(steps) => steps.outcome.replacen("The ", "the ", 1).trim_end_matches('.').into(),
             None => "this request is never sent".into(),
         })

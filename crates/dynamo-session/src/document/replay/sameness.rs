@@ -1,7 +1,7 @@
 //! Why a replay changes nothing.
 
+use dynamo_analysis::account::{Account, Words};
 use dynamo_core::RequestId;
-use dynamo_sim::account::{Account, Words};
 
 use super::Replayed;
 
@@ -22,7 +22,7 @@ impl Replayed {
         let premise = &self.premise;
         let changes_only = |setting, other| premise.changes(setting) && !premise.changes(other);
         let has_counted_fallback =
-            |account: &Account| !dynamo_scene::steps::counted_fallbacks(account).is_empty();
+            |account: &Account| !dynamo_explain::steps::counted_fallbacks(account).is_empty();
         let reason = if !premise.faults().is_empty() {
             "The outcome does not depend on that fault alone."
         } else if changes_only("r", "w") && !accounts.iter().any(Account::is_get) {

@@ -1,9 +1,10 @@
 //! Finds a setting under which a request ends differently, by playing the run again.
 
+use dynamo_analysis::account::{Account, Contact};
+use dynamo_analysis::causality::Question;
 use dynamo_check::audit::{Anomaly, Discard, Flag};
 use dynamo_core::RequestId;
-use dynamo_sim::account::{Account, Contact};
-use dynamo_sim::explain::Question;
+use dynamo_explain::walkthrough::sources;
 use dynamo_sim::trace::Ended;
 use dynamo_sim::trace::loads::has_workload;
 use dynamo_sim::{Moment, Time, View};
@@ -30,7 +31,7 @@ impl Document {
         let view = &self.run.get().view_at(Moment::end_of(until.min(self.run.known_until())));
         let request = asked::request(&self.run, question)?;
         let conditions = Conditions::of(&self.run, view, request)?;
-        let flag = asked::flag(&self.run, question);
+        let flag = sources::flag(&self.run.audit(), question);
         let likely = match &flag {
             Some(flag) => against_flag(flag, view, conditions.quorum),
             None => likely_to_matter(&self.run, view, request, conditions.quorum.0),

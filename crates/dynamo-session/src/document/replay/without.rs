@@ -1,8 +1,8 @@
 //! Offers the run without the faults that an opening names.
 
+use dynamo_analysis::account::{Account, Origin};
+use dynamo_analysis::causality::Question;
 use dynamo_core::RequestId;
-use dynamo_sim::account::{Account, Origin};
-use dynamo_sim::explain::Question;
 use dynamo_sim::trace::Ended;
 use dynamo_sim::trace::loads::has_workload;
 
@@ -71,7 +71,8 @@ fn has_changed(outcomes: &Outcomes, request: RequestId) -> bool {
     let counts_fallback = |side: usize| {
         let run = outcomes.runs[side].get();
         let account = Account::of(run.trace(), &outcomes.views[side], request);
-        account.is_some_and(|account| !dynamo_scene::steps::counted_fallbacks(&account).is_empty())
+        account
+            .is_some_and(|account| !dynamo_explain::steps::counted_fallbacks(&account).is_empty())
     };
     found(own, request) != found(replay, request)
         || counts_fallback(0) != counts_fallback(1)

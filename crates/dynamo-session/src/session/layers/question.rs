@@ -1,12 +1,12 @@
 //! A question of "Why?" by a name that also holds in another simulation of the script. An `EventId`
 //! is valid in one run only.
 
+use dynamo_analysis::causality::Question;
 use dynamo_core::{Key, NodeId, RequestId};
-use dynamo_sim::explain::Question;
+use dynamo_explain::walkthrough::sources;
 use dynamo_sim::trace::EventId;
 use dynamo_sim::{Moment, TraceEvent};
 
-use crate::trace::asked;
 use crate::trace::shared::SharedRun;
 
 /// What a question is about.
@@ -31,10 +31,10 @@ impl QuestionName {
                 return Some(QuestionName::Replica { node, key, at });
             }
         };
-        if let Some((request, _)) = asked::result(run, question) {
+        if let Some((request, _)) = sources::result(&run.get(), question) {
             return Some(QuestionName::Result(request));
         }
-        if let Some(flag) = asked::flag(run, question)
+        if let Some(flag) = sources::flag(&run.audit(), question)
             && flagged_event(run, flag.request) == Some(event)
         {
             return Some(QuestionName::Flag(flag.request));

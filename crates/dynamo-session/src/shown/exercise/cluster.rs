@@ -1,7 +1,7 @@
 //! The controls for faults, settings and membership.
 
 use dynamo_core::{Change, ClientId, Endpoint, Member, NodeId, Strategy, Strictness};
-use dynamo_scene::words::Names;
+use dynamo_explain::phrases::Names;
 use dynamo_sim::script::{Cut, Line, LinkCommand, Setting, node};
 use dynamo_sim::{Command, english};
 use itertools::Itertools;

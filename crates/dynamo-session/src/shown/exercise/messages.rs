@@ -2,7 +2,7 @@
 
 use dynamo_core::id::Subject;
 use dynamo_core::message::MessageKind;
-use dynamo_scene::words::Names;
+use dynamo_explain::phrases::Names;
 use dynamo_sim::script::MessageFault;
 use dynamo_sim::{Command, Moment, TraceEvent, hold};
 

@@ -1,7 +1,7 @@
 //! The controls for puts, gets and deletes.
 
 use dynamo_core::{ClientId, Key, RequestId};
-use dynamo_scene::json::canonical;
+use dynamo_merge::json::canonical;
 use dynamo_sim::script::{ContextChoice, OperationCommand, OperationKind, Setting};
 use dynamo_sim::trace::Access;
 use dynamo_sim::{Command, View};

@@ -3,9 +3,9 @@
 use std::rc::Rc;
 
 use dynamo_core::RequestId;
+use dynamo_merge::Draft;
 
 use super::{Homework, Note};
-use crate::merge::Draft;
 use crate::session::{Action, Merge, Session};
 use crate::trace::asked::request_named;
 

@@ -1,8 +1,8 @@
 //! Makes the entry of a document: what the list says about it, and whether it has a text of the user's.
 
+use dynamo_explain::steps::{Step, lines};
 use dynamo_lessons::{Act, Lesson};
 use dynamo_scene::stage::fitted;
-use dynamo_scene::steps::{Step, lines};
 use dynamo_sim::history::{Place, Saved, Tree};
 use dynamo_sim::script::OperationKind;
 use dynamo_sim::{Command, Script, Setup, english};

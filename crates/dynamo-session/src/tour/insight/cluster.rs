@@ -1,7 +1,7 @@
 //! What the chapters about the whole cluster show: where keys move, and what each node knows.
 
 use dynamo_core::{NodeId, Strategy};
-use dynamo_scene::steps::{Kind, Step, Subject};
+use dynamo_explain::steps::{Kind, Step, Subject};
 use dynamo_sim::{Command, english};
 
 use super::{Insight, Scene};

@@ -1,7 +1,7 @@
 //! What a fault, or the end of one, means for the key.
 
-use dynamo_scene::replicas::merged;
-use dynamo_scene::steps::{Step, Subject, Tampering};
+use dynamo_analysis::replicas::merged;
+use dynamo_explain::steps::{Step, Subject, Tampering};
 use dynamo_sim::english;
 
 use super::{Insight, Scene};

@@ -1,9 +1,9 @@
 //! What a get has found, and how replicas are repaired.
 
+use dynamo_analysis::quorums::counted;
 use dynamo_check::audit::Anomaly;
 use dynamo_core::RequestId;
-use dynamo_scene::stage::counted;
-use dynamo_scene::steps::{Step, Subject};
+use dynamo_explain::steps::{Step, Subject};
 use dynamo_sim::hold;
 use dynamo_sim::trace::Ended;
 use dynamo_sim::view::RequestView;

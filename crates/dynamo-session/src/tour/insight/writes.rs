@@ -1,11 +1,11 @@
 //! What a put, a merge and a handoff have done.
 
+use dynamo_analysis::account::{Claim, Statement};
+use dynamo_analysis::replicas::merged;
 use dynamo_core::effect::Refusal;
 use dynamo_core::{Endpoint, NodeId, RequestId, Strictness};
-use dynamo_scene::replicas::merged;
-use dynamo_scene::steps::Step;
-use dynamo_scene::words::length;
-use dynamo_sim::account::{Claim, Statement};
+use dynamo_explain::phrases::length;
+use dynamo_explain::steps::Step;
 use dynamo_sim::trace::{Access, Ended};
 use dynamo_sim::view::RequestView;
 use dynamo_sim::{english, hold};

@@ -1,7 +1,7 @@
 //! What a suggestion depends on: the state of one key, and what the run has shown so far.
 
+use dynamo_analysis::network::reaches;
 use dynamo_core::{ClientId, Fact, Key, NodeId, RequestId, Versioning, Versions};
-use dynamo_scene::network::reaches;
 use dynamo_sim::trace::{Access, Ended, EventId};
 use dynamo_sim::view::RequestView;
 use dynamo_sim::{Command, TraceEvent, View};

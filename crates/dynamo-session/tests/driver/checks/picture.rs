@@ -2,11 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use dynamo_analysis::replicas::rows;
+use dynamo_analysis::request::latest_request;
 use dynamo_core::{ClientId, Endpoint, Fact, Key, NodeId};
+use dynamo_explain::phrases::Names;
 use dynamo_scene::layout::Size;
-use dynamo_scene::replicas::{latest_request, rows};
 use dynamo_scene::shape::Item;
-use dynamo_scene::words::Names;
 use dynamo_session::session::Session;
 use dynamo_sim::{TraceEvent, View};
 

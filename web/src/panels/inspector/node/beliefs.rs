@@ -2,9 +2,9 @@
 
 use dynamo_core::membership::Stage;
 use dynamo_core::{NodeId, Timer};
+use dynamo_explain::phrases::{Tone, members};
 use dynamo_scene::stage::belief::{Difference, differences, said};
 use dynamo_scene::stage::transfer_caption;
-use dynamo_scene::words::{Tone, members};
 use dynamo_session::commands::forms;
 use dynamo_session::session::{Action, Select};
 use dynamo_session::shown::Shown;

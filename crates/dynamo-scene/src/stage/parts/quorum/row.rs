@@ -1,7 +1,8 @@
 //! The wordings of a quorum in the last row of its coordinator's tile.
 
+use dynamo_analysis::pick::Pick;
+
 use super::{Progress, Quorum};
-use crate::pick::Pick;
 use crate::stage::parts::footer::Tally;
 
 impl Quorum {

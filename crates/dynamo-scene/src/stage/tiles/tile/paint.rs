@@ -1,9 +1,10 @@
 //! The shapes of a tile that has been fitted.
 
+use dynamo_explain::phrases::machines::SignKind;
+
 use super::{LINE, Rows, Tile};
 use crate::layout::area::Area;
 use crate::layout::detail::Detail;
-use crate::phrases::machines::SignKind;
 use crate::shape::{Item, Point, Shape, number, place};
 use crate::stage::parts::chip;
 use crate::stage::parts::footer::Footer;

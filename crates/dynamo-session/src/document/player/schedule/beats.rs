@@ -2,9 +2,9 @@
 
 use std::mem::discriminant;
 
+use dynamo_analysis::overview::Hop;
 use dynamo_core::Duration;
-use dynamo_scene::overview::Hop;
-use dynamo_scene::steps::{Plot, is_takeover, noted};
+use dynamo_explain::steps::{Plot, is_takeover, noted};
 use dynamo_sim::trace::EventId;
 use dynamo_sim::{Moment, View};
 

@@ -1,7 +1,7 @@
 //! Where captions appear, and what they describe.
 
 use dynamo_core::Duration;
-use dynamo_scene::steps::{End, Kind, Plot, Steps};
+use dynamo_explain::steps::{End, Kind, Plot, Steps};
 use dynamo_sim::Moment;
 use dynamo_sim::trace::EventId;
 

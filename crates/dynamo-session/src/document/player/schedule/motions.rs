@@ -2,7 +2,7 @@
 
 use dynamo_core::id::Subject;
 use dynamo_core::{Fact, Message};
-use dynamo_scene::steps::{Kind, Plot, Steps};
+use dynamo_explain::steps::{Kind, Plot, Steps};
 use dynamo_sim::trace::EventId;
 use dynamo_sim::{Moment, Time, TraceEvent, hold};
 

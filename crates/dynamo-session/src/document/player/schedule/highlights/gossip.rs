@@ -1,7 +1,7 @@
 //! In Gossip: the hops of a membership change, and the messages that change what a node believes.
 
-use dynamo_scene::overview::{Hop, Rumour};
-use dynamo_scene::words::Names;
+use dynamo_analysis::overview::{Hop, Rumour};
+use dynamo_explain::phrases::Names;
 
 use super::{Feature, Flight, Highlight, Showing};
 use crate::trace::shared::SharedRun;

@@ -1,11 +1,11 @@
 //! The keys that move: in All keys every write that is drawn, and beside the Merkle view a batch.
 
+use dynamo_analysis::gossip;
+use dynamo_analysis::overview::is_new_to;
 use dynamo_core::Endpoint;
 use dynamo_core::id::Subject;
-use dynamo_scene::gossip;
-use dynamo_scene::overview::is_new_to;
-use dynamo_scene::steps::Kind;
-use dynamo_scene::words::overview::news;
+use dynamo_explain::phrases::overview::news;
+use dynamo_explain::steps::Kind;
 
 use super::super::features::feature;
 use super::{Feature, Flight, Highlight, Showing, is_left_to_trees};

@@ -4,8 +4,8 @@
 use dynamo_core::Message;
 use dynamo_core::id::{Subject, TaskKind};
 use dynamo_core::message::MessageKind;
-use dynamo_scene::steps::Repair;
-use dynamo_scene::words::Names;
+use dynamo_explain::phrases::Names;
+use dynamo_explain::steps::Repair;
 
 use super::{Feature, Flight, Highlight, Showing};
 use crate::trace::shared::SharedRun;

@@ -1,0 +1,382 @@
+//! The wording of claims: a sentence for "Why?", and a clause for captions and the result card.
+//! Both are in the past tense, because they stay on the page while the run goes on.
+
+mod opening;
+mod route;
+mod sentences;
+
+use dynamo_core::effect::Refusal;
+use dynamo_core::message::MessageKind;
+use dynamo_core::wire::BadContext;
+use dynamo_core::{Change, Endpoint, NodeId, Strictness};
+use dynamo_sim::trace::{Access, Loss};
+use dynamo_sim::{View, english};
+
+use super::{
+    Account, Claim, Detour, Discount, Failure, Fault, Halt, Obstacle, RingCount, Skip, Statement,
+    Unhinted,
+};
+use crate::account::refusals::{
+    BAD_CONTEXT_AHEAD, BAD_CONTEXT_DAMAGED, BAD_CONTEXT_OTHER_KEY, NO_ROOM, too_few_answers,
+    too_few_primaries, too_few_reachable,
+};
+
+/// More nodes than this are counted instead of named.
+const MOST_NAMED: usize = 5;
+
+/// Words the claims about one request.
+#[derive(Clone, Copy)]
+pub struct Words<'a> {
+    account: &'a Account,
+    view: &'a View,
+    tense: Tense,
+}
+
+/// A short form of a claim.
+enum Clause {
+    /// A node and its state, which other nodes may share: `n2 was down`, `n2 and n3 were down`.
+    State(NodeId, &'static str),
+    Text(String),
+}
+
+/// A caption describes a fault that lasts, and a result one that its request ran into.
+#[derive(Clone, Copy)]
+enum Tense {
+    Past,
+    Present,
+}
+
+impl Account {
+    /// Its wording, with the display names of a view.
+    pub fn words<'a>(&'a self, view: &'a View) -> Words<'a> {
+        Words { account: self, view, tense: Tense::Past }
+    }
+}
+
+impl Words<'_> {
+    /// `get`, `put` or `delete`.
+    pub fn verb(self) -> &'static str {
+        match self.account.started.access {
+            Access::Get { .. } => "get",
+            Access::Put { value: None, .. } => "delete",
+            Access::Put { .. } => "put",
+        }
+    }
+
+    fn letter(self) -> &'static str {
+        if self.account.is_get() { "R" } else { "W" }
+    }
+
+    fn name(self, end: impl Into<Endpoint>) -> String {
+        match end.into() {
+            Endpoint::Node(node) => self.view.name(node),
+            Endpoint::Client(client) => client.to_string(),
+        }
+    }
+
+    fn nodes(self, nodes: &[NodeId]) -> String {
+        match nodes.len() {
+            0 => "no node".into(),
+            count if count > MOST_NAMED => format!("{count} nodes"),
+            _ => english::listed(&nodes.iter().map(|node| self.name(*node)).collect::<Vec<_>>()),
+        }
+    }
+
+    fn message(self, kind: MessageKind) -> &'static str {
+        match kind {
+            MessageKind::Write | MessageKind::DurableWrite => "write",
+            MessageKind::WriteAck | MessageKind::BufferedAck => "acknowledgement",
+            MessageKind::Read => "read",
+            MessageKind::ReadReply => "reply",
+            MessageKind::Taken => "receipt for the forward",
+            MessageKind::GetReply | MessageKind::PutReply => "response",
+            _ => self.verb(),
+        }
+    }
+
+    fn ring(self, ring: &RingCount) -> String {
+        match (ring.is_new, ring.without) {
+            (true, Some(node)) => format!("the ring without {}", self.name(node)),
+            (true, None) => "the new ring".into(),
+            (false, _) => "the old ring".into(),
+        }
+    }
+
+    fn fetching(self, node: &str, awaited: &[NodeId], change: Option<&Change>) -> String {
+        let change = match change {
+            _ if awaited.is_empty() => return format!("{node} was wiped and had no ring yet"),
+            None => {
+                return format!(
+                    "{node} was wiped and waited for the ring from {}",
+                    self.nodes(awaited)
+                );
+            }
+            Some(Change::Join(_)) => "a join",
+            Some(Change::Leave(_)) => "a leave",
+            Some(_) => "a ring change",
+        };
+        format!(
+            "{node} was wiped and waited for {}, because {change} was in progress",
+            self.nodes(awaited)
+        )
+    }
+
+    fn refusal(self, why: Refusal) -> String {
+        match why {
+            Refusal::TooFewReachable { reachable, needed } => too_few_reachable(reachable, needed),
+            Refusal::TooFewPrimaries { reachable, needed } => too_few_primaries(reachable, needed),
+            Refusal::TooFewAnswers { answers, needed } => too_few_answers(answers, needed),
+            Refusal::BadContext(BadContext::Damaged) => BAD_CONTEXT_DAMAGED.into(),
+            Refusal::BadContext(BadContext::OtherKey) => BAD_CONTEXT_OTHER_KEY.into(),
+            Refusal::BadContext(BadContext::Ahead) => BAD_CONTEXT_AHEAD.into(),
+            Refusal::NoAnswer => "no response".into(),
+            Refusal::NoRoom => NO_ROOM.into(),
+        }
+    }
+
+    /// Why a request failed, as part of a sentence with at most so many causes.
+    pub fn summary(self, failure: &Failure, most: usize) -> Option<String> {
+        let mut text = self.clauses(&failure.causes, most)?;
+        if let Claim::Stored { nodes } = &failure.decisive.last()?.claim {
+            text += &format!(", but {} stored it", self.nodes(nodes));
+        }
+        Some(text)
+    }
+
+    /// The faults among some causes, as the first sentence of an explanation.
+    pub fn lead(self, causes: &[Statement]) -> Option<String> {
+        let mut faults = causes.to_vec();
+        faults.retain(|cause| matches!(cause.claim, Claim::Faulty { .. }));
+        Some(self.clauses(&faults, usize::MAX)? + ".")
+    }
+
+    /// Some claims as part of a sentence.
+    pub fn claims(self, claims: &[&Claim]) -> String {
+        self.grouped(claims.iter().filter_map(|claim| self.short(claim))).join("; ")
+    }
+
+    /// Why a put has left no hint.
+    pub fn unhinted(self, unhinted: &Unhinted) -> Option<String> {
+        let faults = self.clauses(&unhinted.faults, 2)?;
+        let reason = self.clause(&unhinted.reason.claim)?;
+        Some(match unhinted.reason.claim {
+            Claim::NoHint { .. } => format!("{faults}: {reason}."),
+            _ => format!("{faults} and got no hint: {reason}."),
+        })
+    }
+
+    /// At most so many clauses. Nodes in the same state share one.
+    fn clauses(self, statements: &[Statement], most: usize) -> Option<String> {
+        let mut parts = self.grouped(statements.iter().filter_map(|it| self.short(&it.claim)));
+        parts.truncate(most);
+        Some(parts.join("; ")).filter(|text| !text.is_empty())
+    }
+
+    fn grouped(self, clauses: impl Iterator<Item = Clause>) -> Vec<String> {
+        let mut parts: Vec<(Vec<NodeId>, Clause)> = Vec::new();
+        for clause in clauses {
+            let same = parts.iter_mut().find(|(_, other)| match (other, &clause) {
+                (Clause::State(_, one), Clause::State(_, other)) => one == other,
+                (Clause::Text(one), Clause::Text(other)) => one == other,
+                _ => false,
+            });
+            match (same, &clause) {
+                (Some((nodes, _)), Clause::State(node, _)) if !nodes.contains(node) => {
+                    nodes.push(*node)
+                }
+                (Some(_), _) => {}
+                (None, Clause::State(node, _)) => parts.push((Vec::from([*node]), clause)),
+                (None, Clause::Text(_)) => parts.push((Vec::new(), clause)),
+            }
+        }
+        parts.into_iter().map(|(nodes, clause)| self.join(&nodes, clause)).collect()
+    }
+
+    /// Whether only one direction between two endpoints was blocked.
+    fn is_one_way(self, one: Endpoint, other: Endpoint) -> bool {
+        let cuts = &self.account.blocked.cuts;
+        cuts.holds_back(one, other) != cuts.holds_back(other, one)
+    }
+
+    fn state(self, node: NodeId, fault: Fault) -> &'static str {
+        match fault {
+            Fault::Down => "down",
+            Fault::Cut(from) if self.is_one_way(from, node.into()) => "behind a one-way link",
+            Fault::Cut(_) => "beyond the partition",
+            Fault::Paused => "paused",
+            Fault::Slow => "slow",
+        }
+    }
+
+    fn join(self, nodes: &[NodeId], clause: Clause) -> String {
+        let [is, are] = match self.tense {
+            Tense::Past => ["was", "were"],
+            Tense::Present => ["is", "are"],
+        };
+        match clause {
+            Clause::State(_, state) if nodes.len() > 1 => {
+                format!("{} {are} {state}", self.nodes(nodes))
+            }
+            Clause::State(node, state) => format!("{} {is} {state}", self.name(node)),
+            Clause::Text(text) => text,
+        }
+    }
+
+    /// A cause as part of a sentence.
+    pub fn clause(self, claim: &Claim) -> Option<String> {
+        Some(self.join(&[], self.short(claim)?))
+    }
+
+    /// Why a request did without a node.
+    pub fn detour(self, detour: &Detour) -> Option<String> {
+        let clause = self.clause(&detour.reason.claim)?;
+        let attempt = self.account.success();
+        let is_silent = attempt.zip(detour.fallback).is_some_and(|(attempt, fallback)| {
+            attempt.contact(fallback).is_some_and(|asked| asked.has_timed_out && asked.is_silent())
+        });
+        let text = match detour.fallback.map(|node| self.name(node)) {
+            Some(fallback) if is_silent => format!("{clause}, and fallback {fallback} timed out."),
+            Some(fallback) => {
+                format!("{clause}, so {fallback} became {}’s fallback.", self.name(detour.node))
+            }
+            None => format!("{clause}, so it could not store the {}.", self.verb()),
+        };
+        Some(Self::capitalized(text))
+    }
+
+    /// A clause as the beginning of a sentence. The name of a node keeps its case.
+    pub fn capitalized(text: String) -> String {
+        let ordinary_starts = ["the ", "a one-way ", "every ", "only "];
+        let is_ordinary = ordinary_starts.iter().any(|start| text.starts_with(start));
+        if is_ordinary { english::capitalized(&text) } else { text }
+    }
+
+    fn short(self, claim: &Claim) -> Option<Clause> {
+        let (needed, letter) = (self.account.started.needed, self.letter());
+        Some(Clause::Text(match claim {
+            Claim::Faulty { node, why } => {
+                return Some(Clause::State(*node, self.state(*node, *why)));
+            }
+            Claim::AllReplicas => "every node is already a replica".into(),
+            Claim::HintWindow { unused, .. } => {
+                format!("max-hint-window ruled out {}", self.nodes(unused))
+            }
+            Claim::NoHint { nodes, .. } => {
+                format!("no fallback stored a hint for {}", self.nodes(nodes))
+            }
+            Claim::Undelivered { kind, from, to, why } => {
+                use MessageKind::{DurableWrite, Read, Write};
+                let (what, sender, receiver) =
+                    (self.message(*kind), self.name(*from), self.name(*to));
+                let is_to_replica = matches!(kind, Read | Write | DurableWrite);
+                let is_outbound = super::fates::is_outbound(*kind);
+                let message = match is_outbound {
+                    true => format!("the {what} to {receiver}"),
+                    false => format!("{sender}’s {what}"),
+                };
+                match (why, *to) {
+                    (Obstacle::Lost(Loss::ReceiverDown) | Obstacle::Down, Endpoint::Node(node)) => {
+                        return Some(Clause::State(node, "down"));
+                    }
+                    (Obstacle::Paused, Endpoint::Node(node)) => {
+                        return Some(Clause::State(node, "paused"));
+                    }
+                    (Obstacle::Lost(Loss::Cut) | Obstacle::Cut, Endpoint::Node(node))
+                        if is_to_replica =>
+                    {
+                        return Some(Clause::State(node, self.state(node, Fault::Cut(*from))));
+                    }
+                    (Obstacle::Lost(Loss::Cut) | Obstacle::Cut, _)
+                        if self.is_one_way(*from, *to) =>
+                    {
+                        format!("a one-way link blocked {message}")
+                    }
+                    (Obstacle::Lost(Loss::Cut) | Obstacle::Cut, _) => {
+                        format!("the partition blocked {message}")
+                    }
+                    (Obstacle::Lost(Loss::Corrupt), _) => format!("{message} was corrupted"),
+                    (Obstacle::Lost(_) | Obstacle::Down, _) => format!("{message} was lost"),
+                    (Obstacle::Held | Obstacle::Stalled | Obstacle::Paused, _) => {
+                        format!("{message} was held")
+                    }
+                    (Obstacle::Fetching { awaited, change }, _) => {
+                        self.fetching(&receiver, awaited, change.as_ref())
+                    }
+                    (Obstacle::Fenced(node), _) => return Some(Clause::State(*node, "fenced")),
+                    (Obstacle::Late { slow: Some(node) }, _) => {
+                        match (is_outbound, *from == (*node).into()) {
+                            (true, true) => format!("{sender} was slow to reach {receiver}"),
+                            (false, false) => format!("{receiver} was slow to hear from {sender}"),
+                            _ => return Some(Clause::State(*node, self.state(*node, Fault::Slow))),
+                        }
+                    }
+                    (Obstacle::Late { slow: None }, _) => format!("{message} was late"),
+                }
+            }
+            Claim::Altered { kind, to, .. } => {
+                format!("the {} to {} arrived corrupted", self.message(*kind), self.name(*to))
+            }
+            Claim::Halted { node, why } => match (why, self.name(*node)) {
+                (Halt::Crashed, name) => format!("{name} crashed"),
+                (Halt::Paused, _) => return Some(Clause::State(*node, "paused")),
+                (Halt::DiskBusy, _) => {
+                    return Some(Clause::State(*node, "still busy with the disk"));
+                }
+                (Halt::DiskFull, name) => format!("{name}’s disk was full"),
+                (Halt::Declined, name) => format!("{name} did not own the key"),
+                (Halt::Fenced, _) => return Some(Clause::State(*node, "fenced")),
+            },
+            Claim::Uncounted { node, why } => {
+                let state = match why {
+                    Discount::Empty | Discount::NoHint => "empty, which did not count",
+                    Discount::OtherZone => "in another zone",
+                    Discount::Fallback => "not among the primaries",
+                    Discount::SameSlot(_) => return None,
+                };
+                return Some(Clause::State(*node, state));
+            }
+            Claim::Skipped { node, why, .. } => {
+                let state = match why {
+                    Skip::Suspected => "suspected",
+                    Skip::StillSuspected => "still suspected after restarting",
+                    Skip::Tried => "already tried as coordinator",
+                };
+                return Some(Clause::State(*node, state));
+            }
+            Claim::WrongDetector { by } => {
+                format!("{}’s failure detector was wrong on purpose", self.name(*by))
+            }
+            Claim::Rings { rings, .. } => {
+                let short = rings.iter().find(|ring| !ring.is_met)?;
+                // The rings explain nothing if none had its quorum.
+                rings.iter().find(|ring| ring.is_met)?;
+                let lacking = match &short.missing[..] {
+                    [] => String::new(),
+                    nodes => format!(", where {} did not count", self.nodes(nodes)),
+                };
+                format!("{letter} = {needed} was also needed on {}{lacking}", self.ring(short))
+            }
+            Claim::Rejected { why: why @ Refusal::BadContext(_), .. } => self.refusal(*why),
+            Claim::TooFewReplicas { count, .. } => match self.account.started.strictness {
+                Strictness::Local => format!("the zone had only {count} of the replicas"),
+                _ => format!("the ring had only {}", english::counted(*count, "replica")),
+            },
+            Claim::Waiting { by, nodes } => {
+                format!("{} was still waiting for {}", self.name(*by), self.nodes(nodes))
+            }
+            Claim::NoRing => "the client library had no ring yet".into(),
+            Claim::AllDown => "every node was down".into(),
+            Claim::Balanced(_)
+            | Claim::Forwarded { .. }
+            | Claim::Retried { .. }
+            | Claim::Unsure(_)
+            | Claim::Rejected { .. }
+            | Claim::Shortfall { .. }
+            | Claim::Met { .. }
+            | Claim::Stored { .. }
+            | Claim::Mode
+            | Claim::NoHandoff
+            | Claim::GaveUp(_) => return None,
+        }))
+    }
+}

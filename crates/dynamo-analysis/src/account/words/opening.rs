@@ -1,0 +1,137 @@
+//! The sentence with which "Why?" opens: the causes of a result, and the rule that made them matter.
+
+use dynamo_core::{Change, Endpoint, Strictness};
+use dynamo_sim::script::FaultKind;
+use dynamo_sim::trace::Trace;
+
+use super::{Clause, Words};
+use crate::account::past::Past;
+use crate::account::{Cause, Claim, Failure, Fault, Halt, RingCount, Skip};
+
+impl Words<'_> {
+    /// Causes and a rule as one sentence, without its full stop. `None` without a cause.
+    pub fn opening(self, causes: &[Cause], rule: Option<String>) -> Option<String> {
+        let mut clauses = self.grouped(causes.iter().filter_map(|cause| self.cause(cause, causes)));
+        if clauses.is_empty() {
+            return None;
+        }
+        clauses.extend(rule);
+        Some(Self::enumeration(clauses))
+    }
+
+    /// Clauses as one sentence, without its full stop.
+    pub fn enumeration(mut clauses: Vec<String>) -> String {
+        if let [_, .., last] = &mut clauses[..] {
+            last.insert_str(0, "and ");
+        }
+        Self::capitalized(clauses.join(", "))
+    }
+
+    fn cause(self, cause: &Cause, all: &[Cause]) -> Option<Clause> {
+        let has = |node, why| all.iter().any(|it| it.claim == Claim::Faulty { node, why });
+        let coordinator = self.account.decisive().map(|attempt| attempt.coordinator);
+        let of_coordinator = |node, predicate: &str| {
+            Clause::Text(format!("the coordinator {} {predicate}", self.name(node)))
+        };
+        Some(match (&cause.claim, cause.origin) {
+            (&Claim::Halted { node, why: Halt::Crashed }, _)
+                if coordinator == Some(node.into()) =>
+            {
+                of_coordinator(node, "crashed before it responded")
+            }
+            (&Claim::Faulty { node, why: Fault::Slow }, _) if coordinator == Some(node.into()) => {
+                of_coordinator(node, "was slow")
+            }
+            (&Claim::Faulty { node, why: Fault::Slow }, _) if has(node, Fault::Down) => {
+                Clause::State(node, "slow even before that")
+            }
+            (&Claim::Skipped { node, .. }, Some(origin)) => {
+                Clause::State(node, lasting_suspicion(origin.kind))
+            }
+            // A slow node reads the responses of healthy ones only after its timeout.
+            (&Claim::Skipped { by: Endpoint::Node(by), node, why: Skip::Suspected }, None)
+                if has(by, Fault::Slow) =>
+            {
+                Clause::State(node, "wrongly suspected as a result")
+            }
+            (claim, _) => self.short(claim)?,
+        })
+    }
+
+    /// The setting or the membership change for which a failed request could not do without its
+    /// missing nodes.
+    pub fn rule_of_failure(self, trace: &Trace, failure: &Failure) -> Option<String> {
+        let rule = self.rule_of_quorum(trace, failure);
+        // Otherwise the opening would name a node that the request has not used, without a reason.
+        let past = Past { trace, view: self.view };
+        let newcomer = self.account.faults_of_next_primaries(past, failure).pop();
+        let Some(Claim::Faulty { node, .. }) = newcomer.map(|fault| fault.claim) else {
+            return rule;
+        };
+        let note = format!("{} was about to become a replica", self.name(node));
+        Some(match rule {
+            Some(rule) => format!("{rule} ({note})"),
+            None => note,
+        })
+    }
+
+    fn rule_of_quorum(self, trace: &Trace, failure: &Failure) -> Option<String> {
+        let claims = || failure.all.iter().map(|statement| &statement.claim);
+        if let Some(ring) = self.account.ring_without_quorum(failure) {
+            return Some(self.rule_of_rings(trace, ring));
+        }
+        if claims().any(|claim| *claim == Claim::NoHandoff) {
+            return Some("there are no fallbacks without hinted handoff".into());
+        }
+        if claims().any(|claim| *claim == Claim::Mode) {
+            return Some(match self.account.started.strictness {
+                Strictness::Local => "a local quorum counts only its own zone".into(),
+                Strictness::Primaries(1) => "this quorum needs a primary".into(),
+                Strictness::Primaries(count) => format!("this quorum needs {count} primaries"),
+                Strictness::Strict | Strictness::Sloppy => self
+                    .rule_of_all(trace)
+                    .unwrap_or_else(|| "a strict quorum uses no fallbacks".into()),
+            });
+        }
+        let has_no_fallback = claims().any(|claim| *claim == Claim::AllReplicas);
+        has_no_fallback.then(|| "the ring has no other node to be a fallback".into())
+    }
+
+    /// Says that R or W is N, if it is.
+    pub fn rule_of_all(self, trace: &Trace) -> Option<String> {
+        let started = &self.account.started;
+        if usize::from(started.needed) < self.account.primaries(trace, self.view).len() {
+            return None;
+        }
+        let quorum = format!("{} = {}", self.letter(), started.needed);
+        Some(match started.strictness {
+            Strictness::Strict => format!("a strict {quorum} needs every replica"),
+            _ => format!("{quorum} needs a response for every replica"),
+        })
+    }
+
+    fn rule_of_rings(self, trace: &Trace, ring: &RingCount) -> String {
+        let past = Past { trace, view: self.view };
+        let pending = self.account.decisive().and_then(|attempt| {
+            let Endpoint::Node(node) = attempt.coordinator else { return None };
+            let membership = past.membership(node, attempt.end?.0);
+            Some(membership.pending.as_ref()?.change.clone())
+        });
+        let change = match pending {
+            Some(Change::Join(member)) => format!("{} was joining", self.name(member.node)),
+            Some(Change::Leave(node)) => format!("{} was leaving", self.name(node)),
+            _ => "the ring was changing".into(),
+        };
+        let needed = self.account.started.needed;
+        format!("W = {needed} was also needed on {} while {change}", self.ring(ring))
+    }
+}
+
+fn lasting_suspicion(fault: FaultKind) -> &'static str {
+    match fault {
+        FaultKind::Partition => "still suspected after the partition",
+        FaultKind::Pause => "still suspected after a pause",
+        FaultKind::Slow => "still suspected after being slow",
+        _ => "still suspected after a crash",
+    }
+}

@@ -1,0 +1,26 @@
+//! The condition of the cluster at one moment. The status, the pictures, the tables and
+//! `dynamo explain` all ask here, so they cannot disagree. The checks have their own model.
+//!
+//! | Question | Answer |
+//! |---|---|
+//! | Which nodes belong to the cluster? | [`Standing`], [`has_departed`] |
+//! | What does a replica lack, and is that on its way? | [`Copies`], [`Lack`] |
+//! | What blocks a membership change? | [`Stall`] |
+//! | Which faults are active, and which of them stops a write? | [`NodeFault`], [`Obstacle`] |
+//!
+//! Who can reach whom is in [`dynamo_sim::reach`].
+
+mod change;
+pub mod copies;
+mod faults;
+pub mod members;
+mod tombstones;
+
+pub use change::{Stall, unfinished};
+pub use copies::{Copies, Stored, is_write_pending};
+pub(crate) use copies::{has_siblings, stored, stores_superseded};
+pub(crate) use faults::has_outage;
+pub use faults::{NodeFault, Obstacle, link_resets};
+pub(crate) use members::departed;
+pub use members::has_departed;
+pub(crate) use tombstones::Tombstones;

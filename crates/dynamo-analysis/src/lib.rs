@@ -1,0 +1,19 @@
+//! What is true of a run, as values. `dynamo-explain` turns them into sentences.
+#![deny(unreachable_pub)]
+
+pub mod account;
+pub mod causality;
+pub mod compare;
+pub mod condition;
+pub mod gossip;
+pub mod hint_owner;
+pub mod inspect;
+pub mod letters;
+pub mod network;
+pub mod overview;
+pub mod pick;
+pub mod quorums;
+pub mod replicas;
+pub mod replies;
+pub mod request;
+pub mod wait;

@@ -1,0 +1,11 @@
+//! Turns the facts of a run into sentences: names, captions, steps and the answer to "Why?".
+#![deny(unreachable_pub)]
+
+pub mod causes;
+pub mod differences;
+pub mod excerpt;
+pub mod label;
+pub mod phrases;
+pub mod source;
+pub mod steps;
+pub mod walkthrough;

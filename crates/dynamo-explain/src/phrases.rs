@@ -1,0 +1,35 @@
+//! Names and short descriptions that pictures and steps are worded with. `words` publishes them.
+
+pub mod badges;
+mod checks;
+mod commands;
+mod ends;
+mod faults;
+pub mod machines;
+pub mod members;
+pub mod messages;
+mod names;
+pub mod overview;
+mod settings;
+pub mod tally;
+pub mod text;
+pub(crate) mod told;
+pub mod until;
+
+pub use checks::{check, status};
+pub use commands::{command_help, refused};
+pub use ends::{Tone, WAITING, ended_after, refusal, tone};
+pub use faults::recovery_found;
+pub use messages::kind;
+pub(crate) use messages::loss;
+pub use names::Names;
+pub use settings::sloppy_with_primaries;
+
+pub use ends::{setback, setback_predicate};
+pub use messages::label;
+pub use text::{length, listed, shortened};
+
+pub(crate) use commands::command_words;
+pub(crate) use ends::is_unconfirmed;
+pub(crate) use faults::disk_fault;
+pub(crate) use text::{isolated, key_words};

@@ -1,0 +1,122 @@
+//! What is not usual about a node: its machine, its write buffer, its background work.
+
+use dynamo_analysis::condition::NodeFault;
+use dynamo_sim::english;
+use dynamo_sim::view::NodeView;
+
+/// Something that is not usual.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Sign {
+    /// The class of its shape.
+    pub class: &'static str,
+    /// In a word or two.
+    pub word: String,
+    /// As the end of a sentence about the node.
+    pub said: String,
+}
+
+/// What a sign is about.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum SignKind {
+    /// A fault.
+    Machine,
+    /// Writes that are not flushed yet.
+    Buffer,
+    /// The limit on background work.
+    Background,
+}
+
+impl SignKind {
+    /// Its classes in the style sheet.
+    pub fn class(self) -> &'static str {
+        match self {
+            SignKind::Machine => "condition",
+            SignKind::Buffer => "condition buffer",
+            SignKind::Background => "condition slices",
+        }
+    }
+}
+
+/// All that is not usual about a node, what hinders it first.
+pub fn signs(view: &NodeView) -> Vec<Sign> {
+    signs_with_kinds(view).into_iter().map(|(_, sign)| sign).collect()
+}
+
+/// The same, each with what it is about.
+pub fn signs_with_kinds(view: &NodeView) -> Vec<(SignKind, Sign)> {
+    let mut signs = Vec::new();
+    let mut add = |kind: SignKind, word: String, said: String| {
+        signs.push((kind, Sign { class: kind.class(), word, said }));
+    };
+    let machine = &view.machine;
+    if NodeFault::Paused.is_on(view) {
+        add(SignKind::Machine, "paused".into(), "its process is paused".into());
+    }
+    if NodeFault::Slow.is_on(view) {
+        let times = machine.slow;
+        let said = format!("it processes data {times} times slower");
+        add(SignKind::Machine, format!("slow ×{times}"), said);
+    }
+    if NodeFault::Full.is_on(view) {
+        add(SignKind::Machine, "disk full".into(), "its disk is full".into());
+    }
+    if NodeFault::Skewed.is_on(view) {
+        let drift = machine.clock.drift();
+        add(SignKind::Machine, format!("clock {drift}"), format!("its clock is skewed by {drift}"));
+    }
+    if machine.reuses {
+        let said = "it will reuse its process identity";
+        add(SignKind::Machine, "cloned".into(), said.into());
+    }
+    if machine.backed_up {
+        add(SignKind::Machine, "backup".into(), "its disk has a backup".into());
+    }
+    if !view.unflushed.is_empty() {
+        let held = view.unflushed.len();
+        let said =
+            english::counted_as(held, "entry is not yet flushed", "entries are not yet flushed");
+        add(SignKind::Buffer, format!("{held} unflushed"), said);
+    }
+    if let Some(slices) = view.slices {
+        let said = format!(
+            "background tasks are limited to {} per second",
+            english::counted(slices, "slice")
+        );
+        add(SignKind::Background, format!("{slices} slices/s"), said);
+    }
+    signs
+}
+
+#[cfg(test)]
+mod tests {
+
+    use dynamo_core::NodeId;
+    use dynamo_sim::{Moment, Run, Time};
+
+    use super::*;
+
+    fn words(script: &str, millis: u64) -> String {
+        let run = Run::new(script.parse().expect("a script"));
+        let view = run.view_at(Moment::at(Time(millis * 1_000)));
+        let words = signs(&view.nodes[&NodeId(1)]).into_iter().map(|sign| sign.word);
+        words.collect::<Vec<String>>().join(", ").to_string()
+    }
+
+    #[test]
+    fn everything_that_befalls_a_machine_is_seen_and_ends() {
+        let script = "dynamo 1\nsetup nodes=3 n=3 r=2 w=2 seed=7\nat 1s pause n1\nat 1s slow n1 10\n\
+            at 1s fill n1\nat 1s clock n1 +2s\nat 1s snapshot n1\nat 2s resume n1\n\
+            at 2s slow n1 1\nat 2s free n1\nat 2s clock n1 0s\nuntil 4s\n";
+        assert_eq!(words(script, 500), "");
+        assert_eq!(words(script, 1_500), "paused, slow ×10, disk full, clock +2s, backup");
+        assert_eq!(words(script, 3_000), "backup");
+    }
+
+    #[test]
+    fn what_only_a_buffer_holds_is_counted_until_it_is_stored() {
+        let script = "dynamo 1\nsetup nodes=3 n=3 r=2 w=2 seed=7 engine=buffered flush-every=1s\n\
+            at 100ms c1.1 put cart \"a\" via n1\nuntil 4s\n";
+        assert_eq!(words(script, 300), "1 unflushed");
+        assert_eq!(words(script, 3_000), "");
+    }
+}

@@ -1,0 +1,387 @@
+//! Faults, and all other commands that are no requests. Their steps end at once.
+
+use dynamo_analysis::condition::NodeFault;
+use dynamo_analysis::overview::shares::{has_hashed_tokens, spread};
+use dynamo_analysis::overview::{Belief, Damage, Inventory, Placement, Reason};
+use dynamo_core::config::Detector;
+use dynamo_core::id::TaskKind;
+use dynamo_core::{Change, Fact, NodeId, RequestId, Slot, Store, Strictness, Versions};
+use dynamo_sim::machine::MachineFault;
+use dynamo_sim::script::Setting;
+use dynamo_sim::trace::{Access, DiskFault, EventId, Loss, Refused};
+use dynamo_sim::{Command, Time, TraceEvent, View, english};
+
+use super::messages;
+use super::narrator::{Narrator, named, nodes};
+use super::subject::{Kind, Subject, Tampering};
+use super::timeline::{At, Step, Timeline};
+use crate::phrases::{Names, disk_fault, key_words, listed, loss, refused};
+
+/// The subject of a command's step, and the node that it applies to.
+fn classify(command: &Command) -> (Subject, Option<NodeId>) {
+    match command {
+        Command::Crash(node) | Command::Tear(node, _) => (Subject::Crash, Some(*node)),
+        Command::Wipe(node) => (Subject::Wipe, Some(*node)),
+        Command::Rot(node, _) | Command::Misplace(node, ..) => (Subject::Corruption, Some(*node)),
+        Command::CrashZone(_) => (Subject::ZoneDown, None),
+        Command::Cut(_) => (Subject::Partition, None),
+        Command::Clog(_) | Command::Link(_) => (Subject::LinkFault, None),
+        Command::Message(..) => (Subject::FutureMessage, None),
+        Command::Machine(node, fault) => {
+            let name = if *fault == MachineFault::Slow(1) { "recover" } else { fault.name() };
+            // Stored captions count the correction of a clock among the faults.
+            let is_fault =
+                command.started_fault().is_some() || matches!(fault, MachineFault::Clock(_));
+            (Subject::Machine { name, is_fault }, Some(*node))
+        }
+        Command::Restart(node) => (Subject::Restart, Some(*node)),
+        Command::RestartZone(_) => (Subject::ZoneUp, None),
+        Command::Heal | Command::HealLinks(_) => (Subject::Heal, None),
+        Command::Set(Setting::R(_)) => (Subject::Set("R"), None),
+        Command::Set(Setting::W(_)) => (Subject::Set("W"), None),
+        Command::Set(Setting::Mode(Strictness::Strict)) => (Subject::Strict, None),
+        Command::Set(Setting::Mode(Strictness::Sloppy)) => (Subject::Sloppy, None),
+        Command::Set(_) => (Subject::Setting, None),
+        Command::Membership { change, .. } => match change {
+            Change::Join(member) => (Subject::Join, Some(member.node)),
+            Change::Leave(node) => (Subject::Leave, Some(*node)),
+            Change::Remove(node) => (Subject::Remove, Some(*node)),
+            Change::Replace { dead, .. } => (Subject::Replace, Some(*dead)),
+            Change::Replicas(_) => (Subject::Set("N"), None),
+            Change::Strategy(_) => (Subject::Tokens, None),
+        },
+        Command::Gossip(node, _) => (Subject::StartGossip, Some(*node)),
+        Command::Repair(node) => (Subject::StartRepair, Some(*node)),
+        Command::Workload(it) if it.is_off() => (Subject::TrafficOff, None),
+        Command::Workload(_) => (Subject::Traffic, None),
+        Command::Operation(_) => (Subject::Requests, None),
+    }
+}
+
+fn is_command(step: &Step) -> bool {
+    matches!(step.kind, Kind::Fault | Kind::Command)
+}
+
+/// Commands at one time are one step if they do the same, or if no picture lies between them.
+fn command(line: &mut Timeline, at: &At<'_>, subject: Subject, node: Option<NodeId>) {
+    let now = at.record.moment;
+    let is_same = |it: &Step| it.subject.is_like(subject);
+    // A node that joins during a partition is put on one of its sides.
+    let is_join = |it: &Step| it.end.time == now.time && it.subject == Subject::Join;
+    if subject == Subject::Partition
+        && let Some(step) = line.extend(&is_join)
+    {
+        return step.commands.push(at.id);
+    }
+    let joins =
+        |it: &Step| is_command(it) && (it.end == now || it.end.time == now.time && is_same(it));
+    if line.extend(&joins).is_none() {
+        line.open(at, subject);
+    }
+    let Some(step) = line.steps.last_mut() else { return };
+    if !is_same(step) {
+        step.nodes.clear();
+    }
+    node.into_iter().for_each(|it| step.add_node(it));
+    let joined = match (step.subject, subject) {
+        (Subject::Set("R"), Subject::Set("W")) => Subject::Set("R, W"),
+        (Subject::Wipe, Subject::Restart) => Subject::Wipe,
+        _ => subject,
+    };
+    step.set_subject(joined, at);
+    step.record = at.id;
+    step.commands.push(at.id);
+}
+
+/// Reads a record. `open` is the request that is in flight, and whether it is a get.
+pub(super) fn see(line: &mut Timeline, at: &At<'_>, open: Option<(RequestId, bool)>) {
+    let now = at.record.moment.time;
+    let (subject, node) = match &at.record.event {
+        TraceEvent::CommandApplied { command: Command::Operation(_), .. } => return,
+        TraceEvent::CommandApplied { command: it, .. } => {
+            let (subject, node) = classify(it);
+            let fault = messages::Fault::of(at.trace, at.id);
+            command(line, at, fault.as_ref().map_or(subject, |it| it.subject(at.trace)), node);
+            if let Some(step) = line.steps.last_mut().filter(|_| fault.is_none()) {
+                if messages::is_restored_at_once(at.trace, at.id) {
+                    step.set_subject(Subject::NoEffect, at);
+                } else if let Some((request, is_get)) = open.filter(|_| step.kind == Kind::Fault) {
+                    step.set_during(request, is_get);
+                }
+            }
+            // A caption names versions by letter, so the ring must show their key.
+            let message = fault.as_ref().and_then(|it| at.trace.message(it.sent));
+            if let Some(step) = line.steps.last_mut().filter(|step| step.record == at.id)
+                && let Some(key) = message.and_then(|(_, message)| message.key())
+            {
+                step.key = Some(key.clone());
+            }
+            // The command before a send has no caption, because its message is not drawn yet.
+            if fault.is_some_and(|it| it.sent > at.id) {
+                return;
+            }
+            line.is_under_traffic |= matches!(it, Command::Workload(it) if it.is_unlimited());
+            if !it.is_told_by_its_effects() && line.find(&|it| it.record == at.id).is_some() {
+                line.cue(at);
+            }
+            return;
+        }
+        // A link loses a message on its way, and the step's picture has to show that.
+        TraceEvent::MessageLost { sent, why: Loss::Dropped } => {
+            let is_own = |it: &Step| {
+                matches!(it.subject, Subject::Message(Tampering::Drop, _))
+                    && messages::Fault::of(at.trace, it.record).is_some_and(|it| it.sent == *sent)
+            };
+            if let Some(step) = line.find(&is_own) {
+                line.resume(step);
+            }
+            return;
+        }
+        TraceEvent::CommandRefused { .. } => {
+            command(line, at, Subject::Rejected, None);
+            return line.cue(at);
+        }
+        TraceEvent::NodeStarted { boot } if now > Time::ZERO => (Subject::Restart, boot.node),
+        TraceEvent::NodeCrashed { node } => (Subject::Crash, *node),
+        TraceEvent::DiskChanged { node, .. }
+        | TraceEvent::Noted { node, fact: Fact::SectorBroken { .. } } => (Subject::DataLoss, *node),
+        TraceEvent::Noted { node, fact: Fact::ChangeRefused { .. } } => (Subject::Rejected, *node),
+        TraceEvent::Noted { node, fact: Fact::RingFetched { .. } } => {
+            let is_restart = |it: &Step| {
+                matches!(it.subject, Subject::Restart | Subject::Wipe) && it.nodes.contains(node)
+            };
+            line.extend(&is_restart).into_iter().for_each(|it| it.record = at.id);
+            return line.cue(at);
+        }
+        TraceEvent::Noted { fact: Fact::NoRoom, .. } if !at.is_loaded => return line.cue(at),
+        _ => return,
+    };
+    let step = match line.extend(&|it| is_command(it) && it.end.time == now) {
+        // The start of a new node is part of its join.
+        Some(step)
+            if subject == Subject::Restart
+                && matches!(step.subject, Subject::Join | Subject::Replace) =>
+        {
+            return;
+        }
+        Some(step) => step,
+        None => {
+            let step = line.open(at, subject);
+            step.add_node(node);
+            step.set_subject(subject, at);
+            step.kind = Kind::Fault;
+            step
+        }
+    };
+    step.record = at.id;
+    step.add_node(node);
+    line.cue(at);
+}
+
+/// When a fault struck, if a request was in flight: `during c1’s put`.
+fn during(narrator: &Narrator<'_>) -> Option<String> {
+    let request = narrator.view?.requests.get(&narrator.step?.during?)?;
+    let verb = match request.started.access {
+        Access::Get { .. } => "get",
+        Access::Put { value: None, .. } => "delete",
+        Access::Put { .. } => "put",
+    };
+    Some(format!("during {}’s {verb}", request.started.request.client))
+}
+
+/// Ends a short clause about a fault, with the request that it struck.
+fn timed(narrator: &Narrator<'_>, clause: String) -> String {
+    match during(narrator) {
+        Some(during) => format!("{clause} {during}."),
+        None => clause + ".",
+    }
+}
+
+/// Adds that request to a whole sentence about a fault.
+pub(super) fn with_time(narrator: &Narrator<'_>, sentence: String) -> String {
+    match during(narrator) {
+        Some(during) => format!("{sentence} This happens {during}."),
+        None => sentence,
+    }
+}
+
+/// A crash or a start. Nodes that change at one time share a caption.
+pub(super) fn up_or_down(it: &Narrator<'_>, own: NodeId, is_up: bool) -> String {
+    let [one, many] = if is_up { ["starts", "start"] } else { ["crashes", "crash"] };
+    let step = it.step.map_or(&[][..], |it| &it.nodes);
+    let all: Vec<NodeId> = step.iter().copied().filter(|node| it.is_up(*node) == is_up).collect();
+    let clause = match all.len() {
+        ..=1 => format!("{} {one}", it.names.node(own)),
+        _ => format!("{} {many}", nodes(it.names, &all)),
+    };
+    timed(it, clause)
+}
+
+/// A caption does not quote the script, which the user may never have seen.
+pub(super) fn rejected(it: &Narrator<'_>, command: &Command, why: &Refused) -> String {
+    match (it.view, why) {
+        (None, _) => {
+            format!("“{}” was rejected. {}", it.names.command(command), refused(why, it.names))
+        }
+        (_, Refused::OnlyEngine(_)) => "Rejected: this needs another storage engine.".into(),
+        (_, Refused::NeedsHints) => "Rejected: this needs hinted handoff.".into(),
+        _ => format!("An action was rejected. {}", refused(why, it.names)),
+    }
+}
+
+/// Probes and other periodic messages are lost again and again, which is not worth a sentence.
+pub(super) fn lost(it: &Narrator<'_>, sent: EventId, why: Loss) -> Option<String> {
+    let (name, message) = it.trace.message(sent).filter(|it| !it.1.is_background())?;
+    if why == Loss::Taken && it.view.is_some() {
+        return messages::Fault::dropped(sent).sentence(it);
+    }
+    let about = message.key().map(key_words).map(|key| format!(" of {key}")).unwrap_or_default();
+    let (from, to) = (it.names.endpoint(name.from), it.names.endpoint(name.to));
+    Some(format!("The {}{about} from {from} to {to} is lost. {}", name.kind, loss(why)))
+}
+
+/// What a suspected node did not respond to.
+pub(super) fn unanswered(because: &dynamo_core::id::Subject) -> String {
+    use dynamo_core::id::Subject;
+    match because {
+        Subject::Request(request) => format!("{}'s request", request.client),
+        Subject::Poll(_) => "a membership poll".into(),
+        Subject::Task(task) => match &task.kind {
+            TaskKind::Probe(_) => "a ping".into(),
+            TaskKind::Heartbeat(_) => "heartbeats".into(),
+            TaskKind::Reap(key) => format!("a tombstone check for {}", key_words(key)),
+            TaskKind::Gossip(_) | TaskKind::Ranges(_) => "gossip".into(),
+            TaskKind::Transfer { key, .. } => format!("the transfer of {}", key_words(key)),
+            TaskKind::Return { slot, .. } => format!("the transfer of {}", key_words(&slot.key)),
+            TaskKind::Handoff { key, .. } => format!("the hinted handoff of {}", key_words(key)),
+            TaskKind::Exchange(_) => "an anti-entropy request".into(),
+            TaskKind::Repair { key, .. } => format!("a repair of {}", key_words(key)),
+        },
+    }
+}
+
+/// What is said of a network with blocked links.
+pub fn blocked_links(view: &View) -> &'static str {
+    let cuts = &view.links.cuts;
+    match cuts.iter().count() {
+        1 => "A link works only one way.",
+        _ if cuts.are_one_way() => "Some links work only one way.",
+        _ => "The network is partitioned.",
+    }
+}
+
+/// What a fault has done to a disk. A lost hint is named, because no replica shows that loss.
+pub(super) fn disk_change(
+    names: Names<'_>,
+    node: NodeId,
+    fault: DiskFault,
+    slots: &[(Slot, Option<Versions>)],
+) -> String {
+    let lost = slots.iter().filter(|(_, left)| left.is_none());
+    let owners = lost.filter_map(|(slot, _)| match slot.store {
+        Store::Hints(owner) => Some(owner),
+        Store::Main => None,
+    });
+    let mut owners: Vec<_> = owners.collect();
+    owners.sort_unstable();
+    let count = owners.len();
+    owners.dedup();
+    let hints = match count {
+        0 => return disk_fault(node, fault, slots.len(), names),
+        1 => format!("its hint for {}", nodes(names, &owners)),
+        _ => format!("{count} hints for {}", nodes(names, &owners)),
+    };
+    match (fault, slots.len() - count) {
+        (DiskFault::Wiped, 0) => {
+            format!("{}’s disk is wiped, and it loses {hints}.", names.node(node))
+        }
+        (DiskFault::Wiped, keys) => {
+            format!(
+                "{}’s disk is wiped, and it loses {} and {hints}.",
+                names.node(node),
+                english::counted(keys, "key")
+            )
+        }
+        _ => format!("{} It loses {hints}.", disk_fault(node, fault, slots.len(), names)),
+    }
+}
+
+/// In All keys: the faults, and what they have done to the replicas.
+pub(super) fn damage(view: &View, placement: &Placement) -> Option<String> {
+    let inventory = &placement.inventory;
+    let down = || NodeFault::Down.nodes(view).into_iter();
+    let fault = match down().count() {
+        0 if view.links.cuts.is_empty() => String::new(),
+        0 => format!("{} ", blocked_links(view)),
+        1 => format!("{} is down. ", named(view, down())),
+        _ => format!("{} are down. ", named(view, down())),
+    };
+    let Damage { stale, missing, hints, conflicts } = inventory.damage;
+    let mut parts = Vec::new();
+    let state = match (stale, missing) {
+        (_, 0) => " stale",
+        (0, _) => " missing",
+        _ => " stale or missing",
+    };
+    parts.extend(
+        (stale + missing > 0).then(|| english::counted(stale + missing, "replica") + state),
+    );
+    parts.extend((hints > 0).then(|| waiting_hints(view, inventory)));
+    parts.extend((conflicts > 0).then(|| english::counted(conflicts, "key") + " with siblings"));
+    let loads = view.ring.members().iter().map(|it| inventory.load(it.node).keys);
+    let (least, most) = (loads.clone().min()?, loads.max()?);
+    let shares = has_hashed_tokens(&view.ring)
+        .then(|| format!("Nodes own {} of the ring.", spread(&view.ring)));
+    Some(match inventory.spokes.len() {
+        0 if let Some(shares) = &shares => format!("{fault}No key is stored yet. {shares}"),
+        0 => fault + "No key is stored yet.",
+        _ if !parts.is_empty() => format!("{fault}{}.", listed(&parts)),
+        _ if !fault.is_empty() => fault + "Every key still has a current copy in reach.",
+        _ if inventory.spokes.iter().any(|spoke| spoke.is_partly_erased) => {
+            "Replicas differ only where some have collected a tombstone.".into()
+        }
+        _ if let Some(shares) = &shares => format!("Every replica is current. {shares}"),
+        _ if least == most => {
+            format!("Every replica is current. Each node stores {}.", english::counted(most, "key"))
+        }
+        _ => {
+            format!(
+                "Every replica is current. Nodes store from {least} to {}.",
+                english::counted(most, "key")
+            )
+        }
+    })
+}
+
+/// The number of hints. Those on nodes that are down are stated, because their tiles show none.
+fn waiting_hints(view: &View, inventory: &Inventory) -> String {
+    let total = english::counted(inventory.damage.hints, "hint");
+    let down = NodeFault::Down.nodes(view).into_iter();
+    let holders: Vec<NodeId> = down.filter(|node| inventory.load(*node).hints > 0).collect();
+    let unseen: u32 = holders.iter().map(|node| inventory.load(*node).hints).sum();
+    if unseen == 0 {
+        return format!("{total} waiting");
+    }
+    format!("{total} waiting ({unseen} on {})", named(view, holders.into_iter()))
+}
+
+/// In Gossip: who suspects a node.
+pub(super) fn suspicions(view: &View, node: NodeId, beliefs: &[Belief]) -> String {
+    let (name, is_up) = (view.name(node), view.nodes[&node].is_up());
+    let suspecting = || beliefs.iter().filter(|it| it.is_down).map(|it| it.by);
+    let who = named(view, suspecting());
+    let verb = english::form(suspecting().count(), "suspects", "suspect");
+    match suspecting().count() {
+        0 if is_up && beliefs.iter().any(|it| it.reason == Reason::Reply) => {
+            format!("{name} has replied, so no node suspects it.")
+        }
+        0 if is_up => format!("No node suspects {name}."),
+        0 if view.settings.config.detector == Detector::Phi => {
+            format!("{name} is down. No node notices until its heartbeats are overdue.")
+        }
+        0 => format!("{name} is down, but no node notices until a request to it times out."),
+        count if count == beliefs.len() && !is_up => format!("Every node suspects {name}."),
+        _ if is_up => format!("{name} is running, but {who} {verb} it after a timeout."),
+        _ => format!("Failure detection is local: only {who} {verb} {name}."),
+    }
+}

@@ -1,0 +1,43 @@
+//! Semantic reconciliation (4.4): compares siblings as JSON, lists or text, builds the merged value
+//! from the user's choices, and says what those lose. It knows no run.
+#![deny(unreachable_pub)]
+
+mod ancestry;
+mod comparison;
+mod draft;
+mod dropped;
+mod effects;
+mod fingerprint;
+mod folds;
+pub mod json;
+mod line;
+mod lines;
+mod lists;
+mod migration;
+mod numbers;
+mod order;
+mod plain;
+mod prose;
+mod replacements;
+mod row;
+mod rules;
+mod sentences;
+mod separators;
+mod table;
+
+pub use ancestry::{Ancestry, Version};
+pub use comparison::{Comparison, value_too_long};
+pub use draft::{Choice, Draft, Rule, Start};
+pub use dropped::dropped_by;
+pub use fingerprint::of_conflict as fingerprint;
+pub use folds::folds;
+pub use line::{Line, Phrase, Remedy, Warning, Wording};
+pub use lists::{Content, List};
+pub use migration::migrated;
+pub use plain::ITEMS;
+pub use row::Row;
+
+#[cfg(test)]
+mod laws;
+#[cfg(test)]
+mod tests;
