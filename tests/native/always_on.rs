@@ -7,7 +7,7 @@ use dynamo_core::collections::{Map, Set};
 use dynamo_core::id::Subject;
 use dynamo_core::message::MessageKind;
 use dynamo_core::{Endpoint, Fact, Key, RequestId};
-use dynamo_sim::chance::Seed;
+use dynamo_sim::randomness::Seed;
 use dynamo_sim::trace::{Access, Ended, Started};
 use dynamo_sim::{Moment, Run, Time, TraceEvent, swarm};
 
@@ -131,7 +131,7 @@ fn has_slow_fallback(run: &Run, put: RequestId) -> bool {
     let (mut first, mut missed, mut acknowledged) = (None, None, None);
     for (_, record) in run.trace().iter() {
         match &record.event {
-            TraceEvent::Noted { fact: Fact::StandsIn { request, fallback, .. }, .. }
+            TraceEvent::Noted { fact: Fact::FallbackChosen { request, fallback, .. }, .. }
                 if *request == put =>
             {
                 first = first.or(Some(Endpoint::Node(*fallback)));
@@ -211,7 +211,7 @@ fn a_scan_suspects_no_node_that_had_no_time_to_answer() {
         for (_, record) in run.trace().iter() {
             let TraceEvent::Noted { fact, .. } = &record.event else { continue };
             let is_up = record.moment.time > Time(500_000);
-            assert!(!(is_up && matches!(fact, Fact::SeemsDown { .. })), "{record:?}\n{text}");
+            assert!(!(is_up && matches!(fact, Fact::Suspected { .. })), "{record:?}\n{text}");
             delivered |= matches!(fact, Fact::HintDelivered { .. });
         }
         assert!(delivered, "{text}");

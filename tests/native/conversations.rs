@@ -63,8 +63,8 @@ fn a_coordinator_outside_the_list_keeps_a_hint_for_the_first_who_is_not_asked() 
 fn in_the_place_of_an_owner_that_is_none_another_is_asked_at_once() {
     let late = "at 20s restart n1\nat 20s c1.2 put shoes \"blue\" via n1\n";
     let run = play(MOVING, &format!("{AWAY}{late}"));
-    let declined = facts(&run, |fact| matches!(fact, Fact::NotMine { .. }));
-    let stands_in = facts(&run, |fact| matches!(fact, Fact::StandsIn { .. }));
+    let declined = facts(&run, |fact| matches!(fact, Fact::NotAReplica { .. }));
+    let stands_in = facts(&run, |fact| matches!(fact, Fact::FallbackChosen { .. }));
     assert_eq!(declined.iter().map(|(_, by)| *by).collect::<Vec<_>>(), [NodeId(5)]);
     assert_eq!(stands_in.iter().map(|(_, by)| *by).collect::<Vec<_>>(), [NodeId(1)]);
 }
@@ -93,7 +93,7 @@ fn a_tombstone_is_reaped_by_the_first_owner_that_was_told_of_it() {
     );
     for (lines, after) in [(told, 1), (read, 5)] {
         let run = play(&format!("{USUAL} mode=strict tombstone-life=2s"), &lines);
-        let reaped = facts(&run, |fact| matches!(fact, Fact::TombstoneReaped { .. }));
+        let reaped = facts(&run, |fact| matches!(fact, Fact::TombstoneCollected { .. }));
         assert!(!reaped.is_empty(), "{:#?}", rows(&run, "basket"));
         assert!(reaped[0].0 > Time(after * 1_000_000), "{reaped:?}");
     }
@@ -157,7 +157,7 @@ fn a_life_of_tombstones_that_is_set_is_followed_by_whoever_has_one() {
                  at 3s set tombstone-life=2s\n";
     let run = play(&setup, lines);
     assert_eq!(wakes(&run, is_reap, 3_000..6_000), 1);
-    assert_eq!(facts(&run, |fact| matches!(fact, Fact::TombstoneReaped { .. })).len(), 3);
+    assert_eq!(facts(&run, |fact| matches!(fact, Fact::TombstoneCollected { .. })).len(), 3);
 }
 
 const MOVING: &str = "nodes=7 n=3 r=2 w=2 seed=7 strategy=1 tokens=1 gossip-every=300ms seeds=n1 \
@@ -184,7 +184,7 @@ fn the_first_copy_of_a_range_gives_way_to_clients_and_comes_to_its_end() {
         let setup = format!("{MOVING} disk-write=3ms disk-read=3ms");
         let run = play_until(90, &setup, &format!("{keys}at 4s join n9 via n2\n{more}"));
         let offered = facts(&run, |fact| matches!(fact, Fact::RangesOffered { .. }));
-        let given = facts(&run, |fact| matches!(fact, Fact::RangesGiven { .. }));
+        let given = facts(&run, |fact| matches!(fact, Fact::RangesTransferred { .. }));
         assert_eq!((offered.len(), given.len()), (3, 3), "{offered:?} {given:?}");
         // A copy that waits for its turn goes on where it was, without a new offer.
         let offers = run.trace().iter().filter(|(_, it)| {
@@ -217,7 +217,7 @@ fn a_taker_that_was_silent_in_the_middle_of_a_copy_gets_the_rest() {
     let setup = format!("{MOVING} disk-write=3ms disk-read=3ms");
     let lines = "at 4s join n9 via n2\nat 4900ms crash n9\nat 7s restart n9\n";
     let run = play_until(60, &setup, &format!("{keys}{lines}"));
-    let given = facts(&run, |fact| matches!(fact, Fact::RangesGiven { .. }));
+    let given = facts(&run, |fact| matches!(fact, Fact::RangesTransferred { .. }));
     assert_eq!(given.iter().map(|(_, by)| by.0).collect::<Vec<_>>(), [4, 6, 5], "{given:?}");
     assert!((Time(7_000_000)..Time(10_000_000)).contains(&given[2].0), "{given:?}");
 }
@@ -232,9 +232,9 @@ fn whoever_declines_a_hint_is_not_suspected() {
          at 1s restart n5\nat 2s remove n6 via n2\nat 8s leave n5 via n2\n\
          at 20s restart n6\n",
     );
-    let declined = facts(&run, |fact| matches!(fact, Fact::NotMine { .. }));
+    let declined = facts(&run, |fact| matches!(fact, Fact::NotAReplica { .. }));
     assert_eq!(declined.first().map(|(_, by)| *by), Some(NodeId(5)));
-    let suspected = facts(&run, |fact| matches!(fact, Fact::SeemsDown { .. }));
+    let suspected = facts(&run, |fact| matches!(fact, Fact::Suspected { .. }));
     let offering = Time(20_000_000)..Time(20_700_000);
     assert!(!suspected.iter().any(|(time, _)| offering.contains(time)), "{suspected:?}");
 }

@@ -32,7 +32,7 @@ fn last_read(run: &Run) -> Vec<String> {
 
 fn reaped(run: &Run) -> BTreeSet<NodeId> {
     let noted = run.trace().iter_from(0).filter_map(|(_, record)| match &record.event {
-        TraceEvent::Noted { node, fact: Fact::TombstoneReaped { .. } } => Some(*node),
+        TraceEvent::Noted { node, fact: Fact::TombstoneCollected { .. } } => Some(*node),
         _ => None,
     });
     noted.collect()
@@ -117,8 +117,8 @@ impl Recorder for Graves {
     fn record(&mut self, _: EventId, record: Record) {
         match &record.event {
             TraceEvent::DiskCompleted { .. } => {}
-            TraceEvent::Noted { fact: Fact::TombstoneStays { .. }, .. } => self.stay += 1,
-            TraceEvent::Noted { fact: Fact::TombstoneReaped { .. }, .. } => self.reaped += 1,
+            TraceEvent::Noted { fact: Fact::TombstoneRetained { .. }, .. } => self.stay += 1,
+            TraceEvent::Noted { fact: Fact::TombstoneCollected { .. }, .. } => self.reaped += 1,
             TraceEvent::OperationStarted(started) => {
                 let deletes =
                     matches!(started.access, dynamo_sim::trace::Access::Put { value: None, .. });

@@ -86,7 +86,7 @@ fn convicted_after(period: u64, lines: &str) -> Vec<f64> {
                     heard.insert(name.to, now);
                 }
             }
-            TraceEvent::Noted { node, fact: Fact::SeemsDown { node: NodeId(3), .. } } => {
+            TraceEvent::Noted { node, fact: Fact::Suspected { node: NodeId(3), .. } } => {
                 let silence = now.since(heard[&(*node).into()]).as_micros();
                 after.push(silence as f64 / (period * 1_000) as f64);
             }
@@ -119,7 +119,7 @@ fn phi_notices_a_second_crash_after_a_long_outage_as_quickly_as_the_first() {
     let suspicions = run.trace().iter().filter(|(_, record)| {
         matches!(
             record.event,
-            TraceEvent::Noted { fact: Fact::SeemsDown { node: NodeId(3), .. }, .. }
+            TraceEvent::Noted { fact: Fact::Suspected { node: NodeId(3), .. }, .. }
         )
     });
     let times: Vec<u64> = suspicions.map(|(_, it)| it.moment.time.as_micros() / 1_000).collect();

@@ -99,7 +99,8 @@ fn a_write_that_gains_replicas_still_reaches_its_fallback() {
 #[test]
 fn a_join_that_reaches_no_seed_keeps_no_tombstone() {
     let run = Run::new(counterexample("a-stuck-join-does-not-block-tombstone-collection"));
-    let collected = facts(&run).into_iter().filter(|it| matches!(it, Fact::TombstoneReaped { .. }));
+    let collected =
+        facts(&run).into_iter().filter(|it| matches!(it, Fact::TombstoneCollected { .. }));
     assert_eq!(collected.count(), 3);
 }
 

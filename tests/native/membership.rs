@@ -8,7 +8,7 @@ use std::fmt::Write;
 use dynamo_check::{findings, unmet};
 use dynamo_core::message::MessageKind;
 use dynamo_core::{Fact, Member, Node, NodeId, Ring, Shared, Strategy};
-use dynamo_sim::chance::Seed;
+use dynamo_sim::randomness::Seed;
 use dynamo_sim::trace::{Ended, EventId, Record, Recorder};
 use dynamo_sim::view::RequestView;
 use dynamo_sim::world::World;

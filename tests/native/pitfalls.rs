@@ -31,7 +31,7 @@ fn facts(run: &Run) -> impl Iterator<Item = (Time, NodeId, &Fact)> {
 fn deliveries(run: &Run) -> Vec<&'static str> {
     let trace = run.trace();
     let kind = |event: &TraceEvent| match event {
-        TraceEvent::Noted { fact: Fact::HintForgotten { .. }, .. } => Some("forgotten"),
+        TraceEvent::Noted { fact: Fact::HintDeleted { .. }, .. } => Some("forgotten"),
         TraceEvent::DiskCompleted { asked, node: NodeId(3), outcome: Outcome::Merged { .. } } => {
             let main = matches!(trace.operation(*asked),
                 Some(Operation::Merge { slot, .. }) if slot.store == Store::Main);

@@ -4,7 +4,7 @@ use dynamo_lab::experiment::Experiment;
 use dynamo_lab::judge;
 use dynamo_lab::picture::picture;
 use dynamo_lab::questions::Shows;
-use dynamo_lab::study::Study;
+use dynamo_lab::study::Sweep;
 use dynamo_sim::world::{Limit, MAX_RECORDS};
 use dynamo_sim::{Run, Script, Status};
 
@@ -21,7 +21,7 @@ fn no_check_is_ok_after_the_event_limit() {
 
 #[test]
 fn a_chart_announces_truncated_runs() {
-    let mut study = Study::new(Experiment::new(&busy(), &[]).unwrap());
+    let mut study = Sweep::new(Experiment::new(&busy(), &[]).unwrap());
     study.step(u32::MAX, 1);
     let warning = picture(Shows::Lost, study.results(), &[]).failed.unwrap();
     assert!(warning.contains("1 incomplete"), "{warning}");

@@ -25,7 +25,7 @@ use dynamo_analysis::pick::Pick;
 use dynamo_scene::difference_marks::marks;
 use dynamo_scene::layout::Size;
 use dynamo_session::selection::Mode;
-use dynamo_session::shown::sight::{Frame, Sight};
+use dynamo_session::shown::ring_data::{Frame, RingData};
 use dynamo_sim::{Command, View};
 use gestures::Gestures;
 pub(crate) use gestures::merge_button;
@@ -42,7 +42,7 @@ use crate::state::store::use_dispatch;
 #[derive(Clone, Properties)]
 pub(crate) struct StageProps {
     /// What is drawn.
-    pub sight: Sight,
+    pub sight: RingData,
     /// What differs from the second run.
     #[prop_or_default]
     pub differences: Rc<[Aspect]>,
@@ -127,7 +127,7 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
 fn use_gestures(props: &StageProps, field: &NodeRef) -> Rc<Gestures> {
     let measured = use_size(field);
     let magnifier = use_magnifier(&props.sight, field, measured);
-    let sight = Sight { magnifier, has_links: true, ..props.sight.clone() };
+    let sight = RingData { magnifier, has_links: true, ..props.sight.clone() };
     let size = sight.layout(*use_memo(measured, |measured| zoom::scene_size(*measured)));
     let hand = use_hand(props.cutting, size, props.on_cutting.clone(), props.on_command.clone());
     Rc::new(Gestures {
@@ -144,7 +144,7 @@ fn use_gestures(props: &StageProps, field: &NodeRef) -> Rc<Gestures> {
 }
 
 /// Marks what differs from the second run of a comparison.
-fn differences(sight: &Sight, size: Size, aspects: &[Aspect]) -> Html {
+fn differences(sight: &RingData, size: Size, aspects: &[Aspect]) -> Html {
     if aspects.is_empty() || sight.mode != Mode::Key {
         return Html::default();
     }

@@ -24,7 +24,7 @@ use dynamo_scene::svg::Picture;
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::Select;
 use dynamo_session::shown::Shown;
-use dynamo_session::shown::sight::Sight;
+use dynamo_session::shown::ring_data::RingData;
 use yew::prelude::*;
 
 use crate::kit::tabs::tab_row;
@@ -57,7 +57,7 @@ pub(crate) struct ViewsProps {
 }
 
 /// A view as a picture, unless it is a table.
-pub(crate) fn diagram(view: Tab, sight: &Sight, size: (f64, f64)) -> Option<Picture> {
+pub(crate) fn diagram(view: Tab, sight: &RingData, size: (f64, f64)) -> Option<Picture> {
     match view {
         Tab::Merkle => merkle::draw(sight, size),
         Tab::Messages => Some(messages::draw(sight, size)),

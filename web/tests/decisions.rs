@@ -10,13 +10,13 @@ use dynamo_session::selection::tool::Tool;
 use dynamo_session::selection::topic::Topic;
 use dynamo_session::session::{Select, Session};
 use dynamo_session::shown::Shown;
-use dynamo_session::shown::sight::Sight;
+use dynamo_session::shown::ring_data::RingData;
 use dynamo_sim::Command;
 use dynamo_web::page::embed::fit::Fit;
 use dynamo_web::page::embed::layout::{self as embed, Choices, Situation, Space, Subject};
 use dynamo_web::page::full::layout::Layout;
 use dynamo_web::page::regions::{Desk, Part, Room};
-use dynamo_web::page::ring::sight::sight;
+use dynamo_web::page::ring::ring_data::sight;
 use dynamo_web::panels::bar::Width;
 use dynamo_web::panels::write::submission::{Draft, Submission};
 use dynamo_web::stage::intent::Intent;
@@ -124,7 +124,7 @@ fn the_ring_has_a_shortcut_only_if_activity_and_surface_agree() {
 #[test]
 fn a_power_button_toggles_its_node_and_the_tile_selects_it() {
     let session = clicked(&["c1 put basket milk", "crash n3"]);
-    let sight = Sight::of(&session, session.playhead());
+    let sight = RingData::of(&session, session.playhead());
     let press =
         |node, button| Intent::of(&sight, Some(Touch::Pick(Pick::Node(NodeId(node)))), button);
     assert_eq!(press(2, Some(Button::Power)), Some(Intent::Give(Command::Crash(NodeId(2)))));

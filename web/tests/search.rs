@@ -2,14 +2,14 @@
 
 use std::sync::LazyLock;
 
-use dynamo_lessons::practice::Kind;
+use dynamo_lessons::practice::ProblemKind;
 use dynamo_session::address;
 use dynamo_session::course::progress::lessons;
 use dynamo_session::course::search::{self, Correction, Entry, Hit, Index, Place};
 use dynamo_session::course::study::Reader;
 use dynamo_session::session::{Action, Session, Touring};
 use dynamo_session::tour::chapter::Chapter;
-use dynamo_session::tour::famous::RUNS;
+use dynamo_session::tour::examples::RUNS;
 use dynamo_sim::script::{COMMANDS, SETTINGS, standard_term};
 use regex_lite::Regex;
 
@@ -212,7 +212,7 @@ fn a_chapter_is_found_by_its_subjects_and_practice_by_its_kind() {
             assert!(names(subject).contains(&place), "{subject}: {:?}", names(subject));
         }
     }
-    for kind in Kind::ALL {
+    for kind in ProblemKind::ALL {
         assert_among_first(&format!("{} quiz", kind.title()), &format!("practice {}", kind.name()));
     }
 }

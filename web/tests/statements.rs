@@ -12,7 +12,7 @@ use dynamo_analysis::overview::Mode;
 use dynamo_session::shown::Shown;
 use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::Moment;
-use dynamo_sim::history::{Place, Tree};
+use dynamo_sim::history::{BranchTree, Place};
 use yew::Html;
 
 use crate::integration::driver::{Case, runs};
@@ -98,7 +98,7 @@ fn parts<'a, const N: usize>(text: &'a str, pattern: &str) -> Option<[&'a str; N
     Some(found.try_into().expect("a part for each star"))
 }
 
-fn shown(run: &SharedRun, tree: &Rc<Tree>, moment: Moment) -> Shown {
+fn shown(run: &SharedRun, tree: &Rc<BranchTree>, moment: Moment) -> Shown {
     Shown {
         tree: tree.clone(),
         place: Place::default(),
@@ -124,7 +124,7 @@ fn shown(run: &SharedRun, tree: &Rc<Tree>, moment: Moment) -> Shown {
 /// Judges the end of every step in a period, every caption's first picture, and the period's end.
 fn judge_run(name: &str, run: &SharedRun, period: RangeInclusive<Moment>, verdicts: &mut Verdicts) {
     let script = run.get().script().clone();
-    let (text, tree) = (script.to_string(), Rc::new(Tree::new(script)));
+    let (text, tree) = (script.to_string(), Rc::new(BranchTree::new(script)));
     let steps = &run.index().steps;
     let mut ends: BTreeSet<Moment> = steps.all().iter().map(|step| step.end).collect();
     ends.insert(*period.end());

@@ -33,7 +33,9 @@ use dynamo_sim::links::Links;
 use dynamo_sim::trace::{Access, Ended, EventId, Loss, Started, Trace};
 use dynamo_sim::{Time, TraceEvent, View};
 
-pub use claims::{Claim, Discount, Fault, Forwarding, Halt, Obstacle, RingCount, Skip, Statement};
+pub use claims::{
+    Claim, Discount, Fault, Forwarding, Halt, MessageObstacle, RingCount, Skip, Statement,
+};
 pub use deciding::{Cause, Origin};
 pub use hints::Unhinted;
 pub use reasons::{Detour, Failure};

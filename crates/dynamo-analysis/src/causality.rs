@@ -19,7 +19,7 @@ use dynamo_sim::Moment;
 use dynamo_sim::trace::{EventId, Trace};
 
 use chain::Chain;
-pub use chain::{MAX_STEPS, Role, Step};
+pub use chain::{ChainRole, ChainStep, MAX_STEPS};
 
 /// What is asked about.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -38,7 +38,7 @@ pub enum Question {
 }
 
 /// The causes of what is asked about, in the order of time; empty if the trace has no such event.
-pub fn explain(trace: &Trace, question: &Question) -> Vec<Step> {
+pub fn explain(trace: &Trace, question: &Question) -> Vec<ChainStep> {
     let end = match question {
         Question::Event(id) => id.0 as usize + 1,
         Question::Replica { at, .. } => trace.count_until(*at),

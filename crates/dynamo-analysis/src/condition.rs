@@ -20,7 +20,7 @@ pub use change::{Stall, unfinished};
 pub use copies::{Copies, Stored, is_write_pending};
 pub(crate) use copies::{has_siblings, stored, stores_superseded};
 pub(crate) use faults::has_outage;
-pub use faults::{NodeFault, Obstacle, link_resets};
+pub use faults::{NodeFault, StorageObstacle, link_resets};
 pub(crate) use members::departed;
 pub use members::has_departed;
 pub(crate) use tombstones::Tombstones;

@@ -24,7 +24,7 @@ use dynamo_sim::trace::Trace;
 
 pub use availability::{Prediction, Predictions};
 pub use chronicle::Chronicle;
-pub use hop::Hop;
+pub use hop::GossipHop;
 pub use inventory::{Damage, Inventory, Spoke};
 pub use outage::{Outage, Risk};
 use rebalance::Rebalance;

@@ -26,20 +26,20 @@ pub struct Row {
     /// The node.
     pub node: NodeId,
     /// Its role for the key.
-    pub role: Role,
+    pub role: NodeRole,
     /// Whether it coordinated the latest request for the key.
     pub is_coordinator: bool,
     /// Whether it is running.
     pub is_up: bool,
     /// How its data compares with that of all other nodes.
-    pub status: Status,
+    pub status: ReplicaStatus,
     /// The versions of its replica, then those of its hints, each oldest first.
     pub versions: Vec<Version>,
 }
 
 /// The role of a node for a key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Role {
+pub enum NodeRole {
     /// One of the first N nodes of the preference list.
     Primary {
         /// Its position in the list, from 1.
@@ -54,20 +54,20 @@ pub enum Role {
     NotReplica,
 }
 
-impl Role {
+impl NodeRole {
     /// A short label: `1st replica`, `fallback for n3`.
     pub fn words(self, view: &View) -> String {
         match self {
-            Role::Primary { rank } => format!("{} replica", english::ordinal(rank)),
-            Role::Fallback { owner } => format!("fallback for {}", view.name(owner)),
-            Role::NotReplica => NOT_REPLICA.into(),
+            NodeRole::Primary { rank } => format!("{} replica", english::ordinal(rank)),
+            NodeRole::Fallback { owner } => format!("fallback for {}", view.name(owner)),
+            NodeRole::NotReplica => NOT_REPLICA.into(),
         }
     }
 }
 
 /// How a node's data compares with the merge of all replicas and hints.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Status {
+pub enum ReplicaStatus {
     /// It stores the only latest version.
     Current,
     /// It stores a version that has been superseded.
@@ -80,15 +80,15 @@ pub enum Status {
     Empty,
 }
 
-impl Status {
+impl ReplicaStatus {
     /// A one-word label.
     pub fn word(self) -> &'static str {
         match self {
-            Status::Current => "current",
-            Status::Stale => "stale",
-            Status::Sibling => "sibling",
-            Status::Hint => "hint",
-            Status::Empty => "empty",
+            ReplicaStatus::Current => "current",
+            ReplicaStatus::Stale => "stale",
+            ReplicaStatus::Sibling => "sibling",
+            ReplicaStatus::Hint => "hint",
+            ReplicaStatus::Empty => "empty",
         }
     }
 }
@@ -177,26 +177,26 @@ pub fn role(
     key: &Key,
     list: &PreferenceList,
     request: Option<&RequestView>,
-) -> Option<Role> {
+) -> Option<NodeRole> {
     if let Some(index) = list.primaries().iter().position(|it| *it == node) {
-        return Some(Role::Primary { rank: index + 1 });
+        return Some(NodeRole::Primary { rank: index + 1 });
     }
     let running = request.filter(|it| it.ended.is_none());
     let asked = || running?.replicas.iter().find(|it| it.node == node)?.hint();
     match stored(state, key).find_map(|(owner, _)| owner).or_else(asked) {
-        Some(owner) => Some(Role::Fallback { owner }),
-        None => state.replica(key).map(|_| Role::NotReplica),
+        Some(owner) => Some(NodeRole::Fallback { owner }),
+        None => state.replica(key).map(|_| NodeRole::NotReplica),
     }
 }
 
 /// The status of a node, given the [`merged`] versions of the key.
-pub fn status(node: &NodeView, key: &Key, latest: &Versions) -> Status {
+pub fn status(node: &NodeView, key: &Key, latest: &Versions) -> ReplicaStatus {
     match stored(node, key).next() {
-        None => Status::Empty,
-        Some((Some(_), _)) => Status::Hint,
-        Some((_, own)) if stores_superseded(own, latest) => Status::Stale,
-        Some(_) if has_siblings(latest) => Status::Sibling,
-        Some(_) => Status::Current,
+        None => ReplicaStatus::Empty,
+        Some((Some(_), _)) => ReplicaStatus::Hint,
+        Some((_, own)) if stores_superseded(own, latest) => ReplicaStatus::Stale,
+        Some(_) if has_siblings(latest) => ReplicaStatus::Sibling,
+        Some(_) => ReplicaStatus::Current,
     }
 }
 

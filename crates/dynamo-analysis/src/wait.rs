@@ -5,7 +5,7 @@ use dynamo_sim::Time;
 
 /// A timer on which the next event depends.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Wait {
+pub struct TimerWait {
     /// The node that waits.
     pub node: NodeId,
     /// The nodes that have not responded, or the owner of the hint.
@@ -20,7 +20,7 @@ pub struct Wait {
     pub due: Time,
 }
 
-impl Wait {
+impl TimerWait {
     /// Whether a hint waits, and not a request.
     pub fn is_for_hint(&self) -> bool {
         matches!(self.timer, Timer::HintScan | Timer::Probe(_))

@@ -6,7 +6,7 @@ use dynamo_sim::machine::MachineFault;
 use dynamo_sim::trace::{Access, Ended, Record};
 use dynamo_sim::{Command, TraceEvent};
 
-use crate::oracle::{Cause, Change, Oracle};
+use crate::oracle::{Oracle, StoreCause, StoreChange};
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Activity {
@@ -29,9 +29,9 @@ pub(crate) struct Activity {
 }
 
 impl Activity {
-    pub(crate) fn see(&mut self, record: &Record, oracle: &Oracle, changes: &[Change]) {
-        for Change { place: (_, store), cause, .. } in changes {
-            self.hints += u32::from(*store != Store::Main && *cause == Cause::Write);
+    pub(crate) fn see(&mut self, record: &Record, oracle: &Oracle, changes: &[StoreChange]) {
+        for StoreChange { place: (_, store), cause, .. } in changes {
+            self.hints += u32::from(*store != Store::Main && *cause == StoreCause::Write);
         }
         match &record.event {
             TraceEvent::OperationStarted(started) => {

@@ -70,7 +70,7 @@ impl Flag {
 
 /// A period in which at least one link was cut.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Partition {
+pub struct PartitionPeriod {
     /// The command that began it.
     pub event: EventId,
     /// When it began.
@@ -99,7 +99,7 @@ pub struct Audit {
     /// The events in which puts ended with an unknown outcome.
     unconfirmed: Map<RequestId, EventId>,
     discards: discards::Discards,
-    partitions: Vec<Partition>,
+    partitions: Vec<PartitionPeriod>,
     records: usize,
 }
 
@@ -162,7 +162,7 @@ impl Audit {
     }
 
     /// All partitions, in order.
-    pub fn partitions(&self) -> &[Partition] {
+    pub fn partitions(&self) -> &[PartitionPeriod] {
         &self.partitions
     }
 
@@ -191,7 +191,7 @@ impl Audit {
                 self.links.apply(command);
                 match (was_whole, self.links.cuts.is_empty(), self.partitions.last_mut()) {
                     (true, false, _) => {
-                        self.partitions.push(Partition { event: id, from: now, until: None });
+                        self.partitions.push(PartitionPeriod { event: id, from: now, until: None });
                     }
                     (false, true, Some(last)) => last.until = Some(now),
                     _ => {}

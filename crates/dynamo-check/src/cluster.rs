@@ -14,7 +14,7 @@ use dynamo_sim::{Command, Setup, Status, Time, TraceEvent};
 
 use crate::detail::Detail;
 use crate::memberships::Memberships;
-use crate::oracle::{Cause, Change};
+use crate::oracle::{StoreCause, StoreChange};
 use crate::quiescence::{exchange_bound, handoff_bound, membership_bound};
 
 /// The cluster after the events so far.
@@ -58,7 +58,7 @@ impl Cluster {
 
     /// Takes the next event and what it changed on disks; returns the node whose membership it
     /// changed.
-    pub fn see(&mut self, id: EventId, record: &Record, changes: &[Change]) -> Option<NodeId> {
+    pub fn see(&mut self, id: EventId, record: &Record, changes: &[StoreChange]) -> Option<NodeId> {
         let now = record.moment.time;
         let changed = self.memberships.see(id, record);
         if changed.is_some() {
@@ -66,7 +66,7 @@ impl Cluster {
             self.stable_since = now;
         }
         // A tombstone that is erased makes no replica differ from another.
-        if changes.iter().any(|change| change.cause != Cause::Erasure) {
+        if changes.iter().any(|change| change.cause != StoreCause::Erasure) {
             self.last_change = now;
         }
         match &record.event {

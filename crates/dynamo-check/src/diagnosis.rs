@@ -11,7 +11,7 @@ mod results;
 mod symptom;
 
 use dynamo_analysis::account::Account;
-use dynamo_analysis::causality::{Question, Step, explain};
+use dynamo_analysis::causality::{ChainStep, Question, explain};
 use dynamo_core::id::Subject;
 use dynamo_core::ring::Replica;
 use dynamo_core::{Endpoint, NodeId, RequestId};
@@ -37,7 +37,7 @@ pub struct Diagnosis {
     /// How they, the fallbacks and the settings produced the result.
     pub notes: Vec<String>,
     /// The chain of events, including those faults and fallbacks.
-    pub steps: Vec<Step>,
+    pub steps: Vec<ChainStep>,
     /// The notes on a wrong result, as values.
     pub grounds: Vec<Ground>,
     quorum_notes: Vec<String>,

@@ -28,7 +28,7 @@ pub type Place = (NodeId, Store);
 
 /// Why a place holds something else.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Cause {
+pub enum StoreCause {
     /// It took in a write.
     Write,
     /// The node removed what it held.
@@ -41,7 +41,7 @@ pub enum Cause {
 
 /// A place holds something else of a key.
 #[derive(Clone, Debug)]
-pub struct Change {
+pub struct StoreChange {
     /// The place.
     pub place: Place,
     /// The key.
@@ -51,7 +51,7 @@ pub struct Change {
     /// The puts that it holds now.
     pub held: Set<RequestId>,
     /// Why.
-    pub cause: Cause,
+    pub cause: StoreCause,
     /// Dots of puts with two dots that were held before or offered, and are not held now.
     pub dropped: Vec<(Dot, RequestId)>,
 }
@@ -104,7 +104,7 @@ pub struct Oracle {
     /// What disks were asked and have not completed.
     asked: Map<EventId, (NodeId, Operation, Time)>,
     contents: Map<Key, Map<Place, Held>>,
-    ignored: Option<Change>,
+    ignored: Option<StoreChange>,
     /// The versions without dots that the last event created.
     pub(crate) written: Vec<Written>,
     acks: Map<Key, Shared<Vec<Ack>>>,
@@ -121,7 +121,7 @@ pub struct Oracle {
 
 impl Oracle {
     /// Takes the next event; returns what it changed on disks.
-    pub fn see(&mut self, id: EventId, record: &Record) -> Vec<Change> {
+    pub fn see(&mut self, id: EventId, record: &Record) -> Vec<StoreChange> {
         (self.ignored, self.ended_read, self.now) = (None, None, record.moment.time);
         self.event = id.0;
         self.written.clear();
@@ -177,7 +177,7 @@ impl Oracle {
                         | DiskFault::Wiped
                         | DiskFault::Rotten
                         | DiskFault::Restored
-                        | DiskFault::Outdated => Cause::Fault(*fault),
+                        | DiskFault::Outdated => StoreCause::Fault(*fault),
                     };
                     let (place, offered) = ((*node, slot.store), Offered::Versions(now.as_ref()));
                     self.change(place, slot.key.clone(), offered, now.as_ref(), cause)
@@ -195,17 +195,17 @@ impl Oracle {
         operation: Operation,
         since: Time,
         outcome: &Outcome,
-    ) -> Option<Change> {
+    ) -> Option<StoreChange> {
         let (slot, offered, now, cause) = match (&operation, outcome) {
             (
                 Operation::Update { slot, request, context, .. },
                 Outcome::Updated { dot, versions },
             ) => {
                 self.store((node, slot), since, *request, *dot, context.clone(), versions);
-                (slot, Offered::Put(*request), Some(versions), Cause::Write)
+                (slot, Offered::Put(*request), Some(versions), StoreCause::Write)
             }
             (Operation::Merge { slot, versions }, Outcome::Merged { versions: now, .. }) => {
-                (slot, Offered::Versions(Some(versions)), Some(now), Cause::Write)
+                (slot, Offered::Versions(Some(versions)), Some(now), StoreCause::Write)
             }
             (Operation::Remove { slot, for_good, .. }, Outcome::Removal(Removal::Removed)) => {
                 let cause = self.remove(node, &slot.key, *for_good);
@@ -259,19 +259,19 @@ impl Oracle {
     }
 
     /// A node removes what it holds of a key; what it erases for good must not come back.
-    fn remove(&mut self, node: NodeId, key: &Key, for_good: bool) -> Cause {
+    fn remove(&mut self, node: NodeId, key: &Key, for_good: bool) -> StoreCause {
         if !for_good {
-            return Cause::Removal;
+            return StoreCause::Removal;
         }
         if let Some(tombstone) = self.at(key, &(node, Store::Main)).cloned() {
             self.puts.erase(key, &tombstone);
         }
-        Cause::Erasure
+        StoreCause::Erasure
     }
 
     /// A crash came after the disk had finished an operation and before the process heard of it.
     /// It is the first that the process had asked for in this slot.
-    fn finish(&mut self, node: NodeId, slot: &Slot, now: Option<&Versions>) -> Cause {
+    fn finish(&mut self, node: NodeId, slot: &Slot, now: Option<&Versions>) -> StoreCause {
         let mut asked = self.asked.values().filter(|(asker, ..)| *asker == node);
         let finished = asked.find(|(_, operation, _)| {
             matches!(operation, Operation::Update { slot: of, .. } | Operation::Merge { slot: of, .. }
@@ -282,12 +282,12 @@ impl Oracle {
                 if let Some((dot, now)) = now.and_then(|it| it.dot_of(request)).zip(now) {
                     self.store((node, slot), since, request, dot, context, now);
                 }
-                Cause::Write
+                StoreCause::Write
             }
             Some((_, Operation::Remove { for_good, .. }, _)) => {
                 self.remove(node, &slot.key, for_good)
             }
-            _ => Cause::Write,
+            _ => StoreCause::Write,
         }
     }
 
@@ -298,8 +298,8 @@ impl Oracle {
         key: Key,
         offered: Offered,
         now: Option<&Versions>,
-        cause: Cause,
-    ) -> Option<Change> {
+        cause: StoreCause,
+    ) -> Option<StoreChange> {
         // An exchange may offer an empty set: to hold that is to hold nothing.
         let now = now.filter(|versions| !versions.is_empty());
         let places = self.contents.entry(key.clone()).or_default();
@@ -336,7 +336,7 @@ impl Oracle {
             }
             None => places.remove(&place),
         };
-        let change = Change { place, key, offered, held, cause, dropped };
+        let change = StoreChange { place, key, offered, held, cause, dropped };
         if is_same {
             self.ignored = Some(change);
             return None;
@@ -345,7 +345,7 @@ impl Oracle {
     }
 
     /// What the last event offered to a disk that ignored it, taking it for known.
-    pub fn ignored(&self) -> Option<&Change> {
+    pub fn ignored(&self) -> Option<&StoreChange> {
         self.ignored.as_ref()
     }
 

@@ -5,8 +5,8 @@ mod report;
 use std::path::PathBuf;
 
 use dynamo_lab::csv;
-use dynamo_lab::study::Study;
-use dynamo_lab::tune::{Depth, Input, Inputs, Tuning, Verdict as Rating};
+use dynamo_lab::study::Sweep;
+use dynamo_lab::tune::{Depth, Inputs, Rating, TuneInput, Tuning};
 use dynamo_sim::script::Rate;
 use rayon::prelude::*;
 
@@ -88,21 +88,21 @@ fn percent(text: &str) -> Outcome<String> {
 impl Arguments {
     fn inputs(&self) -> Outcome<Inputs> {
         let options = [
-            (Input::Nodes, &self.nodes),
-            (Input::DataCentres, &self.data_centres),
-            (Input::Delay, &self.delay),
-            (Input::Median, &self.p50),
-            (Input::P99, &self.p99),
-            (Input::Reads, &self.reads),
-            (Input::Failure, &self.failure),
-            (Input::Target, &self.target),
-            (Input::Percentile, &self.percentile),
-            (Input::System, &self.system),
-            (Input::Require, &self.require),
-            (Input::Disk, &self.disk),
-            (Input::MeasuredAt, &self.measured_at),
-            (Input::WriteMedian, &self.write_p50),
-            (Input::WriteP99, &self.write_p99),
+            (TuneInput::Nodes, &self.nodes),
+            (TuneInput::DataCentres, &self.data_centres),
+            (TuneInput::Delay, &self.delay),
+            (TuneInput::Median, &self.p50),
+            (TuneInput::P99, &self.p99),
+            (TuneInput::Reads, &self.reads),
+            (TuneInput::Failure, &self.failure),
+            (TuneInput::Target, &self.target),
+            (TuneInput::Percentile, &self.percentile),
+            (TuneInput::System, &self.system),
+            (TuneInput::Require, &self.require),
+            (TuneInput::Disk, &self.disk),
+            (TuneInput::MeasuredAt, &self.measured_at),
+            (TuneInput::WriteMedian, &self.write_p50),
+            (TuneInput::WriteP99, &self.write_p99),
         ];
         let given = options.iter().filter_map(|(input, text)| Some((*input, text.as_deref()?)));
         Inputs::read(&given.collect::<Vec<_>>())
@@ -133,7 +133,7 @@ pub fn tune(arguments: &Arguments) -> Outcome<Verdict> {
 }
 
 /// Runs the same batches as the page's workers, on all cores.
-fn run(mut study: Study, seeds: u64) -> Outcome<Study> {
+fn run(mut study: Sweep, seeds: u64) -> Outcome<Sweep> {
     let total = seeds * study.results().len() as u64;
     let bar = progress::bar(total - study.runs());
     while study.runs() < total {

@@ -129,13 +129,13 @@ facts! {
 
     /// This node forwards the request, once: it is not a member, or not in the key's preference
     /// list for a write.
-    HandsOn { request: RequestId, to: NodeId } => "hands-on", "4.5", [request, to];
+    Forwarded { request: RequestId, to: NodeId } => "hands-on", "4.5", [request, to];
 
     /// The node has this request already and ignores the copy.
-    KnowsAlready { request: RequestId } => "knows-already", "4.5", [request];
+    DuplicateIgnored { request: RequestId } => "knows-already", "4.5", [request];
 
     /// The request is refused. No other node was asked.
-    Refuses { request: RequestId, why: Refusal }
+    RequestRejected { request: RequestId, why: Refusal }
         => "refuses", "4.5", [request], Weight::Setback;
 
     /// R or W replicas have answered.
@@ -146,37 +146,37 @@ facts! {
         => "quorum-missed", "4.5", [request, answers], Weight::Setback;
 
     /// A replica answered after the client had its answer.
-    LateAnswer { request: RequestId, from: NodeId } => "late-answer", "4.5", [request, from];
+    LateResponse { request: RequestId, from: NodeId } => "late-answer", "4.5", [request, from];
 
     /// The write is over and neither this primary nor a fallback has acknowledged it. The primary
     /// may lack the write until a read or anti-entropy repairs it.
-    LeavesBehind { request: RequestId, key: Key, primary: NodeId }
+    WriteMissed { request: RequestId, key: Key, primary: NodeId }
         => "leaves-behind", "4.6", [request, key, node: primary], Weight::Setback;
 
     /// This node suspects another that did not answer `because`.
-    SeemsDown { node: NodeId, because: Subject } => "seems-down", "4.8.3", [node];
+    Suspected { node: NodeId, because: Subject } => "seems-down", "4.8.3", [node];
 
     /// A suspected node has answered.
-    SeemsUp { node: NodeId } => "seems-up", "4.8.3", [node];
+    SuspicionCleared { node: NodeId } => "seems-up", "4.8.3", [node];
 
     /// A fallback takes the place of a primary that seems down.
-    StandsIn { request: RequestId, fallback: NodeId, missing: NodeId }
+    FallbackChosen { request: RequestId, fallback: NodeId, missing: NodeId }
         => "stands-in", "4.6", [request, node: fallback, for: missing];
 
     /// This node keeps a hint: a replica for another node.
     HintKept { owner: NodeId, key: Key } => "hint-kept", "4.6", [for: owner, key];
 
     /// This node sends a hint to its owner.
-    HintOffered { owner: NodeId, key: Key } => "hint-offered", "4.6", [for: owner, key];
+    HintSent { owner: NodeId, key: Key } => "hint-offered", "4.6", [for: owner, key];
 
     /// The owner has acknowledged its hint, so the hint may be deleted.
     HintDelivered { owner: NodeId, key: Key } => "hint-delivered", "4.6", [for: owner, key];
 
     /// A delivered hint is deleted.
-    HintForgotten { owner: NodeId, key: Key } => "hint-forgotten", "4.6", [for: owner, key];
+    HintDeleted { owner: NodeId, key: Key } => "hint-forgotten", "4.6", [for: owner, key];
 
     /// A hint got another write while it was being delivered. It stays and is sent again.
-    HintGrew { owner: NodeId, key: Key } => "hint-grew", "4.6", [for: owner, key];
+    HintUpdated { owner: NodeId, key: Key } => "hint-grew", "4.6", [for: owner, key];
 
     /// A read found concurrent versions. The client gets all of them.
     Conflict { request: RequestId, siblings: u32 } => "conflict", "4.4", [request, siblings];
@@ -186,7 +186,7 @@ facts! {
         => "read-repair", "5", [request, key, node];
 
     /// This replica must store a write on its disk before it answers, while others may buffer it.
-    AsksDurably { request: RequestId, node: NodeId } => "asks-durably", "6.1", [request, node];
+    DurableWriteRequested { request: RequestId, node: NodeId } => "asks-durably", "6.1", [request, node];
 
     /// The write buffer is on the disk. It had this many slots.
     BufferFlushed { entries: u32 } => "buffer-flushed", "6.1", [entries];
@@ -196,16 +196,16 @@ facts! {
         => "clock-truncated", "4.4", [request, node];
 
     /// Last write wins: this write is dropped, since the node has one with a later timestamp.
-    Overruled { request: RequestId } => "overruled", "4.4", [request], Weight::Setback;
+    WriteDiscarded { request: RequestId } => "overruled", "4.4", [request], Weight::Setback;
 
     /// A tombstone is not erased yet, since `node` does not agree or does not answer.
-    TombstoneStays { key: Key, node: NodeId } => "tombstone-stays", "", [key, node];
+    TombstoneRetained { key: Key, node: NodeId } => "tombstone-stays", "", [key, node];
 
     /// A tombstone is erased here. No node has any version that it deletes.
-    TombstoneReaped { key: Key } => "tombstone-reaped", "", [key];
+    TombstoneCollected { key: Key } => "tombstone-reaped", "", [key];
 
     /// Clients wait too long, so background work gets only this many slices a second.
-    BackgroundSlows { slices: u16 } => "background-slows", "6.5", [slices];
+    BackgroundThrottled { slices: u16 } => "background-slows", "6.5", [slices];
 
     /// Clients are served fast enough, so background work gets this many slices a second.
     BackgroundRecovers { slices: u16 } => "background-recovers", "6.5", [slices];
@@ -233,10 +233,10 @@ facts! {
     RangesConfirmed { from: NodeId, ranges: u32 } => "ranges-confirmed", "4.9", [from];
 
     /// The new owners have all keys of this node's old ranges.
-    RangesGiven { keys: u32 } => "ranges-given", "4.9", [keys];
+    RangesTransferred { keys: u32 } => "ranges-given", "4.9", [keys];
 
     /// This node was asked as an owner of a key that it does not own.
-    NotMine { subject: Subject, key: Key } => "not-mine", "4.9", [key];
+    NotAReplica { subject: Subject, key: Key } => "not-mine", "4.9", [key];
 
     /// A misplaced replica is deleted here, since all owners have it.
     ReplicaDropped { key: Key } => "replica-dropped", "4.9", [key];
@@ -245,17 +245,17 @@ facts! {
     HintRerouted { owner: NodeId, key: Key } => "hint-rerouted", "4.9", [for: owner, key];
 
     /// This node has left the ring and has no data any more.
-    Emptied => "emptied", "4.9", [];
+    Decommissioned => "emptied", "4.9", [];
 
     /// A bad sector has destroyed this slot. The slot is empty until it is repaired.
-    SectorBroken { slot: Slot } => "sector-broken", "5", [key: slot.key], Weight::Setback;
+    SectorCorrupted { slot: Slot } => "sector-broken", "5", [key: slot.key], Weight::Setback;
 
     /// The Merkle trees are built from the disk, with this many keys in all.
     TreesBuilt { keys: u32 } => "trees-built", "4.7", [keys], Weight::Background;
 
     /// This node begins to compare its trees with a peer's, over the ranges that both replicate and
     /// in which this node has keys.
-    ExchangeBegun { with: NodeId, ranges: u32 }
+    AntiEntropyStarted { with: NodeId, ranges: u32 }
         => "exchange-begun", "4.7", [with, ranges], Weight::Background;
 
     /// Both nodes now have the same versions of a key that differed.
@@ -263,7 +263,7 @@ facts! {
 
     /// An exchange is over: the keys that differed, and the hashes and bytes that both sides sent,
     /// acknowledgements left out.
-    ExchangeEnded { with: NodeId, end: ExchangeEnd, keys: u32, hashes: u32, bytes: u32 }
+    AntiEntropyEnded { with: NodeId, end: ExchangeEnd, keys: u32, hashes: u32, bytes: u32 }
         => "exchange-ended", "4.7", [with, end, keys, hashes],
         if *end == ExchangeEnd::Agreed && *keys == 0 {
             Weight::Background
@@ -272,33 +272,33 @@ facts! {
         };
 
     /// This node leaves a write to another node of the preference list, by this rule.
-    Chooses { request: RequestId, to: NodeId, choice: CoordinatorChoice }
+    CoordinatorChosen { request: RequestId, to: NodeId, choice: CoordinatorChoice }
         => "chooses", if *choice == CoordinatorChoice::Fastest { "5" } else { "4.5" },
         [request, to, choice];
 
     /// A read ends with "not found", since this many replicas have nothing.
-    NothingThere { request: RequestId, places: u8 }
+    NotFound { request: RequestId, places: u8 }
         => "nothing-there", "4.5", [request, places];
 
     /// A read fails before its deadline, since fewer than R replicas can still have something.
-    OutOfReach { request: RequestId, answers: u8, needed: u8 }
+    QuorumUnreachable { request: RequestId, answers: u8, needed: u8 }
         => "out-of-reach", "5", [request, answers], Weight::Setback;
 
     /// A client's library sends a write directly to a node that may coordinate it.
-    Drives { request: RequestId, to: NodeId } => "drives", "6.4", [request, to];
+    ClientRouted { request: RequestId, to: NodeId } => "drives", "6.4", [request, to];
 
     /// A client's library has got a ring of this epoch.
-    LearnsRing { from: NodeId, epoch: u32 } => "learns-ring", "6.4", [from, epoch];
+    RingReceived { from: NodeId, epoch: u32 } => "learns-ring", "6.4", [from, epoch];
 
     /// This node has coordinated the write before, and repeats its answer.
-    AnswersAgain { request: RequestId } => "answers-again", "4.5", [request];
+    ResponseResent { request: RequestId } => "answers-again", "4.5", [request];
 
     /// Phi, in thousandths, has crossed the threshold: the node was silent for too long, compared
     /// with the mean time between its heartbeats.
     PhiCrossed { node: NodeId, phi: u64, mean: Duration } => "phi-crossed", "4.8.3", [node];
 
     /// The disk is full. The write is not stored and its sender gets no answer.
-    NoRoom => "no-room", "5", [], Weight::Setback;
+    DiskFull => "no-room", "5", [], Weight::Setback;
     /// This node has started on an empty disk, and serves nothing until it has the ring.
     FetchesRing => "fetches-ring", "", [];
     /// It has fetched the ring, which has this epoch.
@@ -310,7 +310,7 @@ facts! {
     /// This node has discarded all its data and is no longer fenced.
     FenceLifted => "fence-lifted", "", [];
     /// A manual repair begins, with this many other replicas.
-    RepairBegun { peers: u32 } => "repair-begun", "", [];
+    RepairStarted { peers: u32 } => "repair-begun", "", [];
     /// It is over, and found this many differences. `failed` is a node that it could not repair.
     RepairEnded { keys: u32, failed: Option<NodeId> } => "repair-ended", "", [keys; failed: failed],
         if failed.is_some() { Weight::Setback } else { Weight::Ordinary };

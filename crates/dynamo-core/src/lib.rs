@@ -120,7 +120,7 @@
 // | 4.9 | requests and replicas at a node that does not own the key | `node/not_mine.rs`, `node/misplaced.rs` |
 // | | fetching the ring after a wipe | `node/bootstrap.rs` |
 // | 6.1 | the write buffer | `node/buffer.rs` |
-// | 6.4 | client-driven coordination | `node/library.rs` |
+// | 6.4 | client-driven coordination | `node/client_routing.rs` |
 // | 6.5 | admission control for background tasks | `node/admission.rs` |
 // | | tombstone garbage collection | `node/reap.rs` |
 // | | fencing of former members | `node/fence.rs` |

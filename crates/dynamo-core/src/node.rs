@@ -7,6 +7,7 @@
 mod admission;
 mod bootstrap;
 mod buffer;
+pub mod client_routing;
 pub mod coordinator;
 mod detector;
 mod disk;
@@ -15,7 +16,6 @@ mod forward;
 mod get;
 mod gossip;
 mod handoff;
-pub mod library;
 mod misplaced;
 mod not_mine;
 mod phi;

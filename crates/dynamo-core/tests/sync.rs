@@ -135,7 +135,7 @@ impl Cluster {
         self.sent.clear();
         self.input(node, Input::Fired { timer: Timer::Exchange, chance: 0 });
         let ended = self.facts.iter().find_map(|(_, fact)| match fact {
-            Fact::ExchangeEnded { with, end, keys, hashes, bytes } => {
+            Fact::AntiEntropyEnded { with, end, keys, hashes, bytes } => {
                 Some(Ended { with: *with, end: *end, keys: *keys, hashes: *hashes, bytes: *bytes })
             }
             _ => None,
@@ -290,7 +290,7 @@ fn a_peer_that_is_silent_ends_the_exchange() {
     let tick = || Input::Fired { timer: Timer::Exchange, chance: 0 };
     cluster.input(A, tick());
     cluster.input(A, tick());
-    let ended = |end, with| move |(_, fact): &(NodeId, Fact)| matches!(fact, Fact::ExchangeEnded { with: w, end: e, .. } if *w == with && *e == end);
+    let ended = |end, with| move |(_, fact): &(NodeId, Fact)| matches!(fact, Fact::AntiEntropyEnded { with: w, end: e, .. } if *w == with && *e == end);
     assert!(cluster.facts.iter().any(ended(ExchangeEnd::Silent, B)));
     assert!(cluster.facts.iter().any(ended(ExchangeEnd::Agreed, NodeId(3))));
 }
@@ -314,7 +314,7 @@ fn an_exchange_that_goes_on_is_not_ended_by_a_tick() {
     cluster.input(A, Input::Received { from: B.into(), message });
     let is_over = |cluster: &Cluster| {
         let mut facts = cluster.facts.iter();
-        facts.any(|(_, fact)| matches!(fact, Fact::ExchangeEnded { with: B, .. }))
+        facts.any(|(_, fact)| matches!(fact, Fact::AntiEntropyEnded { with: B, .. }))
     };
     cluster.input(A, tick());
     assert!(!is_over(&cluster), "it was heard of in this period");
@@ -343,7 +343,7 @@ fn only_the_peer_that_was_asked_answers() {
         let message = Message::Hashes(Hashes { task, found: Found::OtherScope(scope) });
         cluster.input(A, Input::Received { from: from.into(), message });
         let mut facts = cluster.facts.iter();
-        let is_over = facts.any(|(_, fact)| matches!(fact, Fact::ExchangeEnded { with: B, .. }));
+        let is_over = facts.any(|(_, fact)| matches!(fact, Fact::AntiEntropyEnded { with: B, .. }));
         assert_eq!(is_over, number == 3, "{number}");
     }
 }

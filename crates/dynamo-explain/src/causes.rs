@@ -1,6 +1,6 @@
 //! The words for the links of an explanation: one sentence each, as a student would say it.
 
-use dynamo_analysis::causality::{Role, Step};
+use dynamo_analysis::causality::{ChainRole, ChainStep};
 use dynamo_analysis::pick::Pick;
 use dynamo_core::message::MessageKind;
 use dynamo_core::{Endpoint, Message, Operation, Outcome, RequestId, Sibling, Versions};
@@ -14,8 +14,8 @@ use crate::phrases::{Names, key_words, loss};
 use crate::steps::naming::{self, Style, Version};
 
 /// The links of a chain in words.
-pub fn told(source: &Source<'_>, chain: &[Step], names: Names<'_>) -> Vec<Told> {
-    let tell = |link: &Step| {
+pub fn told(source: &Source<'_>, chain: &[ChainStep], names: Names<'_>) -> Vec<Told> {
+    let tell = |link: &ChainStep| {
         let text = sentence(source, link, names)?;
         let (who, pick) = about(source, link.id)?;
         Some(Told { id: link.id, ways: link.messages.clone(), who, pick, text })
@@ -73,10 +73,10 @@ pub fn numbered(told: &[Told]) -> Vec<(EventId, Option<usize>)> {
     all
 }
 
-fn sentence(source: &Source<'_>, link: &Step, names: Names<'_>) -> Option<String> {
+fn sentence(source: &Source<'_>, link: &ChainStep, names: Names<'_>) -> Option<String> {
     let record = source.trace.get(link.id)?;
     let text = match (&link.role, &record.event) {
-        (Role::Answered, TraceEvent::MessageSent { name, message, .. })
+        (ChainRole::Answered, TraceEvent::MessageSent { name, message, .. })
             if let Message::ReadReply(reply) = &**message =>
         {
             let key = key_words(&reply.key);
@@ -91,14 +91,14 @@ fn sentence(source: &Source<'_>, link: &Step, names: Names<'_>) -> Option<String
             }
         }
         (
-            Role::Answered,
+            ChainRole::Answered,
             TraceEvent::DiskCompleted { node, outcome: Outcome::Read(versions), asked },
         ) => {
             let Some(Operation::Read { key }) = source.trace.operation(*asked) else { return None };
             let held = holds(source, names, versions).unwrap_or_else(|| "nothing".into());
             format!("{} reads {} locally and finds {held}.", names.node(*node), key_words(key))
         }
-        (Role::Missed { by }, TraceEvent::OperationEnded { request, .. }) => {
+        (ChainRole::Missed { by }, TraceEvent::OperationEnded { request, .. }) => {
             let version = begun_before(source, names, link.id, &[*request])?;
             format!(
                 "Put {request} ({version}) was acknowledged before get {by} began, but the get \
@@ -112,7 +112,7 @@ fn sentence(source: &Source<'_>, link: &Step, names: Names<'_>) -> Option<String
             let version = Version { put, number: source.letters.index(put), value };
             let own = naming::name(names, Style::Values, &[version])?;
             // The first of two concurrent writes could not have read the second.
-            if let Role::Unseen { others } = role
+            if let ChainRole::Unseen { others } = role
                 && let Some(earlier) = begun_before(source, names, link.id, others)
             {
                 format!(
@@ -123,7 +123,7 @@ fn sentence(source: &Source<'_>, link: &Step, names: Names<'_>) -> Option<String
                 format!("{} writes {own} to {}.", put.client, key_words(&started.key))
             }
         }
-        (Role::UnderWay, TraceEvent::MessageSent { name, message, due }) => {
+        (ChainRole::UnderWay, TraceEvent::MessageSent { name, message, due }) => {
             let what = what(source, names, name.kind, message);
             format!(
                 "The {what} from {from} to {to} is still in flight, due at {due}.",

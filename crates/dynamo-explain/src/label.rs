@@ -12,7 +12,7 @@ use crate::steps::{Narrator, noted};
 /// or after the record, supplies only names and the letters of versions.
 pub fn record_label(trace: &Trace, view: &View, id: EventId) -> Option<String> {
     let record = trace.get(id)?;
-    let is_late_response = matches!(noted(record), Some((_, Fact::LateAnswer { .. })));
+    let is_late_response = matches!(noted(record), Some((_, Fact::LateResponse { .. })));
     let is_background =
         matches!(&record.event, TraceEvent::Noted { fact, .. } if fact.is_background());
     if is_late_response || is_background {

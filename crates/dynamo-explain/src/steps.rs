@@ -28,7 +28,7 @@ mod timeline;
 pub mod writes;
 
 use dynamo_analysis::letters::Letters;
-use dynamo_analysis::wait::Wait;
+use dynamo_analysis::wait::TimerWait;
 use dynamo_check::audit::Audit;
 use dynamo_core::{Duration, Key, NodeId};
 use dynamo_sim::trace::{EventId, Record, Trace};
@@ -46,9 +46,9 @@ use passages::Passage;
 pub use passages::Plot;
 pub use repair::Repair;
 pub use sentences::state;
-pub use subject::{Kind, Subject, Tampering};
+pub use subject::{StepKind, StepSubject, Tampering};
 use timeline::{At, Timeline};
-pub use timeline::{Cue, Step};
+pub use timeline::{Cue, RunStep};
 
 /// How many cues are searched for a caption that still applies.
 const LOOK_BACK: usize = 40;
@@ -104,7 +104,7 @@ impl Steps {
     }
 
     /// All steps, in the order of their ends.
-    pub fn all(&self) -> &[Step] {
+    pub fn all(&self) -> &[RunStep] {
         &self.timeline.steps
     }
 
@@ -134,19 +134,19 @@ impl Steps {
     }
 
     /// Where the motion of a step begins: with the wait that leads to it, if there is one.
-    pub fn lead_in(&self, step: &Step) -> Moment {
+    pub fn lead_in(&self, step: &RunStep) -> Moment {
         let before = self.passage(Moment::at(step.start.time)).filter(|_| step.commands.is_empty());
         before.map_or(step.start, |passage| passage.start)
     }
 
     /// The timers that are drawn and have not fired before a moment, in order.
-    pub fn waits(&self, now: Moment) -> &[Wait] {
+    pub fn waits(&self, now: Moment) -> &[TimerWait] {
         let waits = &self.passages.waits;
         &waits[waits.partition_point(|wait| Moment::at(wait.due) < now)..]
     }
 
     /// The timer that is drawn at a moment.
-    pub fn wait(&self, now: Moment) -> Option<&Wait> {
+    pub fn wait(&self, now: Moment) -> Option<&TimerWait> {
         self.waits(now).first().filter(|wait| wait.start <= now.time)
     }
 
@@ -195,17 +195,18 @@ impl Steps {
 
     /// Where playback pauses after a step. That is just after its last event if possible, so that a
     /// command which the user gives there is not part of the step's picture.
-    pub fn rest(&self, step: &Step) -> Moment {
+    pub fn rest(&self, step: &RunStep) -> Moment {
         let after = Moment::at(step.end.time + Duration::micros(1));
         let next = self.all().get(self.over(step.end));
         let is_taken =
             next.is_some_and(|it| it.end <= after || (step.end..=after).contains(&it.start));
-        let is_instant = matches!(step.kind, Kind::Fault | Kind::Command) || step.end.after == 0;
+        let is_instant =
+            matches!(step.kind, StepKind::Fault | StepKind::Command) || step.end.after == 0;
         if is_taken || is_instant { step.end } else { after }
     }
 
     /// The step whose still picture is shown at a moment.
-    pub fn resting(&self, now: Moment) -> Option<&Step> {
+    pub fn resting(&self, now: Moment) -> Option<&RunStep> {
         self.all()[..self.over(now)].last().filter(|it| now <= self.rest(it))
     }
 
@@ -214,8 +215,8 @@ impl Steps {
     pub fn result(&self, now: Moment, within: Duration) -> Moment {
         let mut end = now;
         for step in &self.all()[self.over(now)..] {
-            let follows = step.commands.is_empty() && step.kind != Kind::Comparison;
-            let is_near = step.end.time <= end.time + within && step.kind != Kind::Traffic;
+            let follows = step.commands.is_empty() && step.kind != StepKind::Comparison;
+            let is_near = step.end.time <= end.time + within && step.kind != StepKind::Traffic;
             if !is_near || !(follows || step.start <= end) {
                 break;
             }
@@ -227,7 +228,7 @@ impl Steps {
     /// The first moment at which the picture shows what a record reports.
     pub fn visible(&self, trace: &Trace, id: EventId) -> Option<Moment> {
         let record = trace.get(id)?;
-        if let Some(step) = self.step_of(id).filter(|it| it.kind == Kind::ReadRepair) {
+        if let Some(step) = self.step_of(id).filter(|it| it.kind == StepKind::ReadRepair) {
             return Some(self.result(step.end, Duration::millis(50)));
         }
         // A decision is drawn as the messages that it sends.
@@ -249,7 +250,7 @@ impl Steps {
     }
 
     /// The step in which a record has its cue, or which it ends.
-    pub fn step_of(&self, id: EventId) -> Option<&Step> {
+    pub fn step_of(&self, id: EventId) -> Option<&RunStep> {
         let cue = self.cues().iter().rfind(|it| it.record == id);
         self.all().iter().rfind(|it| it.record == id || cue.is_some_and(|cue| cue.step == it.id))
     }
@@ -321,7 +322,7 @@ pub fn sentence(
     trace: &Trace,
     audit: &Audit,
     Naming { view, focus, style }: Naming<'_>,
-    step: Option<&Step>,
+    step: Option<&RunStep>,
     id: EventId,
 ) -> Option<String> {
     let (names, engine) = (Names::of(view), view.engine);
@@ -341,7 +342,7 @@ pub fn sentence(
 }
 
 /// The lines of the script that gave a step's commands.
-pub fn lines(trace: &Trace, step: &Step) -> impl Iterator<Item = usize> {
+pub fn lines(trace: &Trace, step: &RunStep) -> impl Iterator<Item = usize> {
     step.commands.iter().filter_map(|id| match trace.get(*id)?.event {
         TraceEvent::CommandApplied { line, .. } | TraceEvent::CommandRefused { line, .. } => {
             Some(line as usize)

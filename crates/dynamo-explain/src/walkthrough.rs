@@ -28,7 +28,7 @@ use dynamo_sim::trace::{EventId, Started, Trace};
 use dynamo_sim::{Moment, View};
 
 use line::Chips;
-pub use line::{Line, Part};
+pub use line::{Part, WhyLine};
 use sources::Sources;
 pub use story::Story;
 
@@ -48,31 +48,31 @@ pub struct Walkthrough {
     /// The faults that the answer names.
     pub faults: Vec<Origin>,
     /// Its steps, in the order of the algorithm. They can happen in another one.
-    pub steps: Vec<Step>,
+    pub steps: Vec<WhyStep>,
     /// Its quorum, and for a get that of the put which it returned.
     pub quorums: Quorums,
 }
 
 /// One step of an explanation.
 #[derive(Clone, Debug)]
-pub struct Step {
+pub struct WhyStep {
     /// What the algorithm does, or in a story what happens.
     pub title: String,
     /// How far the request has come with it.
     pub state: State,
     /// What happened.
-    pub lines: Vec<Line>,
+    pub lines: Vec<WhyLine>,
     /// The record that it is about.
     pub record: Option<EventId>,
     /// What the ring shows for it.
-    pub picture: Picture,
+    pub picture: Highlight,
     /// In a story, the request whose own steps it sums up.
     pub request: Option<RequestId>,
 }
 
 /// What the ring shows for a step.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Picture {
+pub struct Highlight {
     /// The moment. A step that has not happened has none.
     pub moment: Option<Moment>,
     /// The caption, in place of the run's own.
@@ -123,15 +123,15 @@ impl Walkthrough {
     }
 }
 
-impl Step {
-    fn say(&mut self, template: &str, parts: &[Line]) {
-        self.lines.push(Line::of(template, parts));
+impl WhyStep {
+    fn say(&mut self, template: &str, parts: &[WhyLine]) {
+        self.lines.push(WhyLine::of(template, parts));
     }
 
     /// The step with a state, and a last line that says why.
     fn ending(mut self, state: State, reason: &str) -> Self {
-        self.lines.push(Line::text(reason));
-        Step { state, ..self }
+        self.lines.push(WhyLine::text(reason));
+        WhyStep { state, ..self }
     }
 }
 
@@ -178,15 +178,15 @@ impl<'a> Writer<'a> {
     }
 
     /// A step that the request has not reached. Its caption is the rule of the algorithm.
-    fn step(&self, title: &str, rule: &str) -> Step {
+    fn step(&self, title: &str, rule: &str) -> WhyStep {
         let goes_on = self.account.ended.is_none() || self.is_active();
         let request = Some(self.account.started.request);
-        Step {
+        WhyStep {
             title: title.into(),
             state: if goes_on { State::Open } else { State::Skipped },
             lines: Vec::new(),
             record: None,
-            picture: Picture { caption: Some(rule.into()), request, ..Picture::default() },
+            picture: Highlight { caption: Some(rule.into()), request, ..Highlight::default() },
             request: None,
         }
     }

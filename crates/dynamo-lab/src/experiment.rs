@@ -13,7 +13,7 @@ use std::fmt;
 use std::str::FromStr;
 
 use dynamo_core::Change;
-use dynamo_sim::chance::Seed;
+use dynamo_sim::randomness::Seed;
 use dynamo_sim::script::{
     FIELDS, Line, OperationKind, SETTINGS, Trigger, did_you_mean, nearest, setting_name,
     standard_term,

@@ -1,6 +1,6 @@
 //! What a search for a counterexample may look for.
 
-use dynamo_check::oracle::{Cause, Change, Oracle};
+use dynamo_check::oracle::{Oracle, StoreCause, StoreChange};
 use dynamo_core::collections::Set;
 use dynamo_core::message::MessageKind;
 use dynamo_core::{Key, RequestId, Sibling, Store};
@@ -130,10 +130,10 @@ impl GoalWatcher {
     }
 
     /// Whether a change of a disk reaches the goal.
-    fn see_change(&self, change: &Change) -> Option<(Key, Option<RequestId>)> {
+    fn see_change(&self, change: &StoreChange) -> Option<(Key, Option<RequestId>)> {
         let lost = match (self.goal, change.place.1, change.cause) {
             (Goal::LostWrite, ..) => self.lost(&change.key),
-            (Goal::LostHint, Store::Hints(owner), Cause::Fault(_)) => {
+            (Goal::LostHint, Store::Hints(owner), StoreCause::Fault(_)) => {
                 let mut there = self.oracle.puts_at(&change.key, &(owner, Store::Main));
                 there.extend(change.held.iter().copied());
                 change.offered.iter().copied().find(|put| self.is_missing(*put, &there))

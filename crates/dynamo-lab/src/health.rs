@@ -4,7 +4,7 @@ pub mod chart;
 pub mod variant;
 
 use dynamo_analysis::inspect::cost::TARGET;
-use dynamo_check::audit::health::{Band, Health, Outcome, Response};
+use dynamo_check::audit::health::{Band, ClientOutcome, Health, Response};
 use dynamo_core::Duration;
 use dynamo_sim::english::instant;
 use dynamo_sim::trace::{EventId, Trace};
@@ -12,7 +12,7 @@ use dynamo_sim::view::requests::Completed;
 use dynamo_sim::{Run, Time, View};
 
 use crate::csv;
-use crate::histogram::{Example, Histogram};
+use crate::histogram::{Histogram, SampleRun};
 use crate::picture::percent;
 
 /// The most intervals of a run, unless their length is chosen.
@@ -51,10 +51,10 @@ impl Interval {
         for &Response { event, latency, outcome, could_be_stale, .. } in responses {
             it.counts[outcome as usize] += 1;
             it.reads += u64::from(could_be_stale);
-            if outcome != Outcome::Ok {
+            if outcome != ClientOutcome::Ok {
                 it.examples[outcome as usize - 1].get_or_insert(event);
             }
-            if outcome != Outcome::Failed {
+            if outcome != ClientOutcome::Failed {
                 it.add_latency(latency, event);
             }
         }
@@ -70,17 +70,17 @@ impl Interval {
             *missed += usize::from(request.waited > TARGET);
             match request.latency() {
                 Some(latency) => {
-                    it.counts[Outcome::Ok as usize] += 1;
+                    it.counts[ClientOutcome::Ok as usize] += 1;
                     it.add_latency(latency, request.event);
                 }
-                None => it.counts[Outcome::Failed as usize] += 1,
+                None => it.counts[ClientOutcome::Failed as usize] += 1,
             }
         }
         both
     }
 
     fn add_latency(&mut self, latency: Duration, event: EventId) {
-        self.latencies.count(Some(latency.as_micros()), Example { seed: 0, event: event.0 });
+        self.latencies.count(Some(latency.as_micros()), SampleRun { seed: 0, event: event.0 });
         self.slowest = self.slowest.max(Some((latency, event)));
     }
 

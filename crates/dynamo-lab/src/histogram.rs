@@ -22,7 +22,7 @@ pub const TOO_FEW_SAMPLES: &str =
 
 /// The place in a run that shows what a bucket counts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Example {
+pub struct SampleRun {
     /// The seed of the run.
     pub seed: u64,
     /// The number of the event.
@@ -33,7 +33,7 @@ pub struct Example {
 struct Bucket {
     count: u64,
     /// The one with the lowest seed, then the first event. So adding needs no order.
-    example: Example,
+    example: SampleRun,
 }
 
 /// How often each value came up.
@@ -50,7 +50,7 @@ pub struct Point {
     /// The value; none if it did not happen before the run ended.
     pub value: Option<u64>,
     /// Where to see it.
-    pub example: Example,
+    pub example: SampleRun,
 }
 
 /// The bucket of a value.
@@ -74,7 +74,7 @@ fn middle(index: u16) -> u64 {
 
 impl Histogram {
     /// Counts a value; none for what did not happen before the run ended.
-    pub fn count(&mut self, value: Option<u64>, example: Example) {
+    pub fn count(&mut self, value: Option<u64>, example: SampleRun) {
         self.add_bucket(value.map_or(NEVER, index), Bucket { count: 1, example });
     }
 
@@ -194,7 +194,7 @@ impl From<Vec<Row>> for Histogram {
     fn from(rows: Vec<Row>) -> Self {
         let mut histogram = Histogram::default();
         for (index, count, seed, event) in rows {
-            histogram.add_bucket(index, Bucket { count, example: Example { seed, event } });
+            histogram.add_bucket(index, Bucket { count, example: SampleRun { seed, event } });
         }
         histogram
     }
@@ -220,7 +220,7 @@ pub(crate) fn share_range(hits: u64, total: u64) -> (f64, f64) {
 mod tests {
     use super::*;
 
-    const HERE: Example = Example { seed: 3, event: 7 };
+    const HERE: SampleRun = SampleRun { seed: 3, event: 7 };
 
     #[test]
     fn a_bucket_is_less_than_one_percent_from_all_that_it_counts() {
@@ -238,7 +238,7 @@ mod tests {
     fn percentiles_are_nearest_ranks_and_show_where_to_look() {
         let mut histogram = Histogram::default();
         for value in 1..=100 {
-            histogram.count(Some(value), Example { seed: 200 - value, event: 1 });
+            histogram.count(Some(value), SampleRun { seed: 200 - value, event: 1 });
         }
         let value = |thousandths| histogram.percentile(thousandths).and_then(|it| it.value);
         assert_eq!((value(500), value(990), value(1_000)), (Some(50), Some(99), Some(100)));
@@ -276,7 +276,7 @@ mod tests {
         let of = |values: &[(u64, u64)]| {
             let mut histogram = Histogram::default();
             for (value, seed) in values {
-                histogram.count(Some(*value), Example { seed: *seed, event: 1 });
+                histogram.count(Some(*value), SampleRun { seed: *seed, event: 1 });
             }
             histogram
         };

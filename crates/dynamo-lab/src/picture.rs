@@ -4,12 +4,12 @@ mod labels;
 
 use std::fmt::Display;
 
-use dynamo_scene::chart::{Chart, Line, Mark, Scale};
+use dynamo_scene::chart::{Chart, Mark, Scale, Series};
 use dynamo_scene::shape::number;
 use dynamo_sim::english;
 
 use crate::experiment::name;
-use crate::histogram::{Example, Histogram, share_range};
+use crate::histogram::{Histogram, SampleRun, share_range};
 use crate::measure::{Measure, balance_fraction};
 use crate::questions::{Published, Shows};
 use crate::result::CellResult;
@@ -46,7 +46,7 @@ pub struct Place {
     /// The index of its cell.
     pub cell: usize,
     /// The run and its event.
-    pub example: Example,
+    pub example: SampleRun,
 }
 
 /// A chart, and for each line the places of its points.
@@ -336,7 +336,7 @@ fn percentiles(measure: Measure, results: &[CellResult], published: &[Published]
 }
 
 /// A value, its confidence interval, the number of samples if it is a share of them, and an example.
-type Estimate = (f64, (f64, f64), u64, Example);
+type Estimate = (f64, (f64, f64), u64, SampleRun);
 
 /// What a linear scale shows.
 #[derive(Clone, Copy)]
@@ -417,7 +417,7 @@ fn draw(
             let (low, high) = dot.range;
             Mark { x: dot.x, y: dot.y, low, high, title: says(dot) }
         };
-        picture.chart.lines.push(Line { name, marks: dots.iter().map(mark).collect() });
+        picture.chart.lines.push(Series { name, marks: dots.iter().map(mark).collect() });
         picture.places.push(dots.iter().map(|dot| dot.place).collect());
     }
     picture

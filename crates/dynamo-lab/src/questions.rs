@@ -7,7 +7,7 @@ use crate::measure::Measure;
 
 /// A question that many runs answer. Its title is that of its run.
 #[derive(Clone, Copy, Debug)]
-pub struct Question {
+pub struct LabQuestion {
     /// The name of its file.
     pub name: &'static str,
     /// The run text.
@@ -23,7 +23,7 @@ pub struct Question {
     pub published: &'static [Published],
 }
 
-impl Question {
+impl LabQuestion {
     /// The title of its run.
     pub fn title(&self) -> &'static str {
         self.run.lines().find_map(|line| line.strip_prefix("# ")).unwrap_or(self.name)
@@ -93,7 +93,7 @@ macro_rules! question {
         question!($name, $axes, $shows, $seeds, &[])
     };
     ($name:literal, $axes:expr, $shows:expr, $seeds:literal, $published:expr) => {
-        Question {
+        LabQuestion {
             name: $name,
             run: include_str!(concat!("../questions/", $name, ".txt")),
             axes: &$axes,
@@ -105,7 +105,7 @@ macro_rules! question {
 }
 
 /// All of them, in the order in which they are offered.
-pub static QUESTIONS: [Question; 13] = [
+pub static QUESTIONS: [LabQuestion; 13] = [
     question!("freshness", ["r=1..2", "w=1..2"], Shows::Staleness, 5_000),
     question!("read-latency", ["r=1..3"], Shows::Percentiles(Measure::Get), 100),
     question!("write-latency", ["w=1..3"], Shows::Percentiles(Measure::Put), 100),
@@ -176,6 +176,6 @@ static WAN: [Published; 6] = [
 ];
 
 /// The question of this name.
-pub fn question(name: &str) -> Option<&'static Question> {
+pub fn question(name: &str) -> Option<&'static LabQuestion> {
     QUESTIONS.iter().find(|question| question.name == name)
 }

@@ -4,12 +4,12 @@
 use std::ops::Range;
 
 use dynamo_core::collections::Map;
-use dynamo_sim::chance::Seed;
+use dynamo_sim::randomness::Seed;
 use dynamo_sim::{ParseError, Script, Time};
 use serde::{Deserialize, Serialize};
 
 use crate::experiment::{Cell, Experiment};
-use crate::histogram::{Example, Histogram};
+use crate::histogram::{Histogram, SampleRun};
 use crate::measure::{Measure, Sample, measure};
 
 /// The runs of one cell.
@@ -64,7 +64,7 @@ impl CellResult {
             _ => self.seeds.push((seed, seed.saturating_add(1))),
         }
         for sample in samples {
-            let example = Example { seed, event: sample.event.0 };
+            let example = SampleRun { seed, event: sample.event.0 };
             self.measures.entry(sample.measure).or_default().count(sample.value, example);
         }
     }

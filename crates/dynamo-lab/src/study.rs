@@ -2,7 +2,7 @@
 
 mod batch;
 
-use dynamo_sim::chance::Seed;
+use dynamo_sim::randomness::Seed;
 use dynamo_sim::world::{Progress, World};
 
 use crate::experiment::Experiment;
@@ -16,7 +16,7 @@ const BEGINNING: u32 = 100;
 
 /// Runs of every cell, seed after seed, so that all curves grow alike.
 #[derive(Clone, Debug)]
-pub struct Study {
+pub struct Sweep {
     experiment: Experiment,
     results: Vec<CellResult>,
     /// One for each cell, or none if all requests count.
@@ -34,15 +34,15 @@ struct Play {
     meter: Meter,
 }
 
-impl Study {
+impl Sweep {
     /// Nothing was played yet. The first seed is 0.
     pub fn new(experiment: Experiment) -> Self {
-        Study::within(experiment, Vec::new(), 0)
+        Sweep::within(experiment, Vec::new(), 0)
     }
 
     pub(crate) fn within(experiment: Experiment, scopes: Vec<Scope>, seed: u64) -> Self {
         let (results, sides) = (none_played(&experiment), blank_sides(&scopes));
-        Study { experiment, results, scopes, sides, seed, cell: 0, play: None }
+        Sweep { experiment, results, scopes, sides, seed, cell: 0, play: None }
     }
 
     /// The results of a cell for the isolated clients and for the others, if any are isolated.

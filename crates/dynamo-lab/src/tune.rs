@@ -24,21 +24,21 @@ mod traffic;
 use dynamo_sim::Script;
 
 use crate::experiment::{Cell, Experiment};
-use crate::histogram::{Example, samples_needed};
+use crate::histogram::{SampleRun, samples_needed};
 use crate::result::CellResult;
-use crate::study::Study;
+use crate::study::Sweep;
 use fit::Timing;
 use traffic::Traffic;
 
 pub use advice::{Advice, Pick};
-pub use choice::{Role, Verdict};
+pub use choice::{Rating, Role};
 pub use configuration::Configuration;
 pub use figures::{Figure, Figures};
-pub use grid::{Outcome, Tone};
+pub use grid::{CellOutcome, Tone};
 pub use guarantees::Requirement;
 use guarantees::Requirements;
 pub(crate) use inputs::quantiles;
-pub use inputs::{Input, Inputs, Scenario, System};
+pub use inputs::{Inputs, Scenario, System, TuneInput};
 
 /// The smallest share of reads or of writes for which the default runs give enough samples.
 const RAREST: f64 = 0.05;
@@ -71,7 +71,7 @@ pub struct Trial {
     /// The same for each side of a partition or a lost data centre, with its name.
     pub sides: Vec<(&'static str, Figures)>,
     /// Its worst kind of outcome in some run.
-    pub example: Option<Example>,
+    pub example: Option<SampleRun>,
 }
 
 /// One configuration under the chosen failure.
@@ -82,7 +82,7 @@ pub struct Row<'a> {
     /// Its measurements.
     pub trial: &'a Trial,
     /// How it compares with the target and the other rows.
-    pub verdict: Verdict,
+    pub verdict: Rating,
     /// The requirements that it does not meet.
     pub unmet: Requirements,
     /// Its part in the advice, or else why it has none.
@@ -191,7 +191,7 @@ impl Tuning {
     }
 
     /// The next study and the seed up to which to run it, unless this depth has been reached.
-    pub fn next(&mut self, depth: Depth) -> Option<(Study, u64)> {
+    pub fn next(&mut self, depth: Depth) -> Option<(Sweep, u64)> {
         self.stage = self.missing(depth);
         let (mut cells, mut scopes) = (Vec::new(), Vec::new());
         for &(row, scenario) in &self.stage.0 {
@@ -206,11 +206,11 @@ impl Tuning {
         let runs = if self.stage.1 { self.runs } else { short.min(self.runs) };
         let experiment = Experiment { cells, left_out: Vec::new() };
         (!scopes.is_empty())
-            .then(|| (Study::within(experiment, scopes, self.first_seed), self.first_seed + runs))
+            .then(|| (Sweep::within(experiment, scopes, self.first_seed), self.first_seed + runs))
     }
 
     /// Adds the finished study that [`Tuning::next`] returned last.
-    pub fn add(&mut self, study: &Study) {
+    pub fn add(&mut self, study: &Sweep) {
         let (stage, is_full) = std::mem::take(&mut self.stage);
         for (cell, ((row, scenario), result)) in stage.into_iter().zip(study.results()).enumerate()
         {

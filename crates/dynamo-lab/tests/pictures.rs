@@ -6,20 +6,20 @@ use dynamo_lab::health::{self, Timeline};
 use dynamo_lab::histogram::TOO_FEW_SAMPLES;
 use dynamo_lab::measure::Measure;
 use dynamo_lab::picture::picture;
-use dynamo_lab::questions::{QUESTIONS, Question, Shows, question};
+use dynamo_lab::questions::{LabQuestion, QUESTIONS, Shows, question};
 use dynamo_lab::result::{CellResult, none_played};
-use dynamo_lab::study::{Batch, Study};
+use dynamo_lab::study::{Batch, Sweep};
 use dynamo_sim::trace::EventId;
 use dynamo_sim::{Run, Time};
 
-fn experiment(question: &Question) -> Experiment {
+fn experiment(question: &LabQuestion) -> Experiment {
     let axes = question.axes.iter().map(|axis| axis.parse().expect("an axis"));
     let run = question.run.parse().expect("a run");
     Experiment::new(&run, &axes.collect::<Vec<Axis>>()).expect("an experiment")
 }
 
-fn studied(question: &Question, seeds: u64, slice: u32) -> Vec<CellResult> {
-    let mut study = Study::new(experiment(question));
+fn studied(question: &LabQuestion, seeds: u64, slice: u32) -> Vec<CellResult> {
+    let mut study = Sweep::new(experiment(question));
     while study.seeds() < seeds {
         study.step(slice, seeds);
     }
@@ -41,7 +41,7 @@ fn slices_of_any_size_and_whole_runs_show_the_same() {
 #[test]
 fn batches_in_any_order_and_slices_take_over_from_each_other() {
     let question = &QUESTIONS[0];
-    let mut study = Study::new(experiment(question));
+    let mut study = Sweep::new(experiment(question));
     study.step(5_000, 20);
     let first = study.runs();
     assert!((1..30).contains(&first), "{first}");
@@ -91,7 +91,7 @@ fn a_chart_of_what_succeeded_says_how_much_failed() {
                at 1s workload reads=0 length=1s\nuntil 2s\n";
     let axes = vec!["w=2..3".parse().expect("an axis")];
     let experiment = Experiment::new(&run.parse().expect("a run"), &axes).expect("an experiment");
-    let mut study = Study::new(experiment);
+    let mut study = Sweep::new(experiment);
     study.step(1_000_000, 2);
     let took = picture(Shows::Percentiles(Measure::Put), study.results(), &[]);
     let csv = dynamo_lab::csv::points(Shows::Percentiles(Measure::Put), &took, study.results());
@@ -148,7 +148,7 @@ fn every_question_but_the_published_models_can_use_the_current_cluster() {
             let mut experiment = Experiment::new(&script, &axes).expect(name);
             assert!(experiment.cells.len() > 1, "{name}");
             experiment.cells.truncate(1);
-            let mut study = Study::new(experiment);
+            let mut study = Sweep::new(experiment);
             study.step(u32::MAX, 1);
             assert!(study.results()[0].script(0).is_ok(), "{name}");
             let places = picture(question.shows, study.results(), &[]).places;

@@ -14,7 +14,7 @@ use dynamo_lab::experiment::{Axis, Experiment};
 use dynamo_lab::measure::{Measure, measure};
 use dynamo_lab::questions::{Published, question};
 use dynamo_sim::Script;
-use dynamo_sim::chance::Seed;
+use dynamo_sim::randomness::Seed;
 use dynamo_sim::script::Trigger;
 
 const RUNS: u64 = 10_000;

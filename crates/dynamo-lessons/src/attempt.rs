@@ -11,12 +11,12 @@ use crate::request::Request;
 use crate::requirement::{Condition, Requirement, Rules, contains};
 use crate::results::{Found, Span};
 use crate::syntax::node_named;
-use crate::{Act, Block, Event, Goal, Step, Target};
+use crate::{Act, Block, Event, Goal, LessonStep, Target};
 
 /// A script without `until` also ends this long after its last command.
 const PATIENCE: Duration = Duration::seconds(10);
 
-impl Step {
+impl LessonStep {
     /// The language of the code block that lists the requirements of a step's goal.
     pub const REQUIREMENTS: &str = "dynamo-require";
 

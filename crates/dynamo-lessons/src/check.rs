@@ -4,7 +4,7 @@ use dynamo_core::{ClientId, NodeId};
 use dynamo_sim::{Moment, Run, Script, Time};
 
 use crate::markdown::{Block, Inline, plain};
-use crate::{Act, End, Lesson, Problem, Question, Step};
+use crate::{Act, End, Lesson, LessonStep, Problem, ReviewQuestion};
 
 /// A step has at most so many words.
 const MOST_WORDS: usize = 60;
@@ -66,7 +66,7 @@ pub fn problems(lesson: &Lesson) -> Vec<Problem> {
             tell(text);
         }
     }
-    let is_unanswered = |it: &Question| it.answer.is_empty() && it.options.is_empty();
+    let is_unanswered = |it: &ReviewQuestion| it.answer.is_empty() && it.options.is_empty();
     if lesson.questions.len() < 2 || lesson.questions.iter().any(is_unanswered) {
         let line = lesson.steps.last().map_or(1, |step| step.line);
         let text = "expected at least two questions with answers under `## Questions`".into();
@@ -102,7 +102,7 @@ pub fn unsolved(text: &str) -> Option<Problem> {
     })
 }
 
-fn why_unsolved(step: &Step, script: &Script) -> Option<String> {
+fn why_unsolved(step: &LessonStep, script: &Script) -> Option<String> {
     let Act::Goal(goal) = &step.act else { return None };
     if step.is_solvable_at(script, Time::ZERO) {
         return None;
@@ -132,7 +132,7 @@ fn words(block: &Block) -> usize {
 }
 
 /// Everything that stands as code in a step.
-fn names(step: &Step) -> Vec<String> {
+fn names(step: &LessonStep) -> Vec<String> {
     fn collect(inline: &Inline, into: &mut Vec<String>) {
         match inline {
             Inline::Code(name) => into.push(name.clone()),

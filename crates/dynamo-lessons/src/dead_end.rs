@@ -6,7 +6,7 @@ use dynamo_sim::machine::MachineFault;
 use dynamo_sim::script::{ContextChoice, Line, MessageFault, OperationKind, Trigger};
 use dynamo_sim::{Command, Moment, Run, Script, Time, View};
 
-use crate::{Act, Step};
+use crate::{Act, LessonStep};
 
 /// Nothing is claimed if finding out takes more records than this. A solution of three commands
 /// takes up to 14 runs, each of about 7,000 records if gossip is quick.
@@ -14,7 +14,7 @@ const MOST_RECORDS: usize = 120_000;
 /// The time that a cluster gets to recover from the student's faults.
 const RECOVERY: Duration = Duration::seconds(3);
 
-impl Step {
+impl LessonStep {
     /// Whether the solution works in the `start` script of the exercise, but not from `now` in the
     /// student's run: neither as a whole nor its rest, and not after undoing the student's faults.
     pub fn is_solution_spoiled(&self, start: &Script, run: &Run, now: Moment) -> bool {

@@ -79,14 +79,14 @@ pub struct Lesson {
     /// The run.
     pub script: Script,
     /// The steps, in order.
-    pub steps: Vec<Step>,
+    pub steps: Vec<LessonStep>,
     /// What a reader should be able to answer in the end.
-    pub questions: Vec<Question>,
+    pub questions: Vec<ReviewQuestion>,
 }
 
 /// One step: a screen of text, and what happens then.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Step {
+pub struct LessonStep {
     /// The line of its heading.
     pub line: usize,
     /// Its heading.
@@ -138,7 +138,7 @@ pub struct Answer {
 
 /// A question with its answer.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Question {
+pub struct ReviewQuestion {
     /// The question, without its options.
     pub prompt: Vec<Block>,
     /// The options, if it is graded. At least one of them is then right.
@@ -147,14 +147,16 @@ pub struct Question {
     pub answer: Vec<Block>,
 }
 
-impl Question {
+impl ReviewQuestion {
     /// The end of a prompt that reveals that only one option is right.
     pub const CHOOSE_ONE: &str = "Choose one.";
 
     /// Whether it has one right option, and its prompt says so.
     pub fn is_single_choice(&self) -> bool {
         let says_so = match self.prompt.last() {
-            Some(Block::Paragraph(text)) => plain(text).trim_end().ends_with(Question::CHOOSE_ONE),
+            Some(Block::Paragraph(text)) => {
+                plain(text).trim_end().ends_with(ReviewQuestion::CHOOSE_ONE)
+            }
             _ => false,
         };
         says_so && self.options.iter().filter(|option| option.is_right).count() == 1

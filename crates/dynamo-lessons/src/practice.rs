@@ -10,6 +10,6 @@ mod problem;
 mod quorum;
 mod set;
 
-pub use answer::{Input, Part};
-pub use problem::{Figure, Problem};
-pub use set::{Kind, MAX_PER_KIND, Set};
+pub use answer::{Part, ResponseKind};
+pub use problem::{Figure, PracticeProblem};
+pub use set::{MAX_PER_KIND, PracticeSet, ProblemKind};

@@ -12,7 +12,9 @@ use crate::check::obstacles;
 use crate::markdown::{Block, Inline, Placed, blocks, plain};
 use crate::requirement::Rules;
 use crate::syntax::{problem, run};
-use crate::{Act, Answer, Lesson, MAX_BYTES, MAX_STEPS, Problem, Question, Step, ViewBlock};
+use crate::{
+    Act, Answer, Lesson, LessonStep, MAX_BYTES, MAX_STEPS, Problem, ReviewQuestion, ViewBlock,
+};
 pub(crate) use action::act;
 use unused::Warnings;
 
@@ -84,7 +86,7 @@ impl Reader {
                         "a view belongs to a step: move it below a `##` heading",
                     ));
                 }
-                Block::Code(language, _) if language == Step::REQUIREMENTS => {
+                Block::Code(language, _) if language == LessonStep::REQUIREMENTS => {
                     return Err(problem(line, NO_GOAL));
                 }
                 block => {
@@ -116,7 +118,7 @@ impl Reader {
         if !(1..=MAX_STEPS).contains(&steps.len()) {
             return Err(problem(1, format!("expected 1 to {MAX_STEPS} steps: `## A heading`")));
         }
-        for goal in steps.iter().filter_map(Step::continued_goal) {
+        for goal in steps.iter().filter_map(LessonStep::continued_goal) {
             script = goal.solved(&script);
         }
         Ok(Lesson { title, about, script, steps, questions })
@@ -128,9 +130,9 @@ impl Reader {
         title: String,
         blocks: Vec<Placed>,
         setup: &Setup,
-        earlier: &[Step],
-    ) -> Result<Step, Problem> {
-        let mut step = Step {
+        earlier: &[LessonStep],
+    ) -> Result<LessonStep, Problem> {
+        let mut step = LessonStep {
             line,
             title,
             text: Vec::new(),
@@ -169,7 +171,7 @@ impl Reader {
                     self.warnings.check_view(line, &code, earlier);
                     step.view = Some(view);
                 }
-                Block::Code(language, code) if language == Step::REQUIREMENTS => {
+                Block::Code(language, code) if language == LessonStep::REQUIREMENTS => {
                     let Act::Goal(goal) = &mut step.act else { return Err(problem(line, NO_GOAL)) };
                     Rules::default().read(line, &code, setup)?;
                     self.warnings.check_repeated(&mut missing_line, line, &code, "missing");
@@ -294,15 +296,15 @@ fn answer((ticked, blocks): (Option<bool>, Vec<Block>)) -> Answer {
 }
 
 /// Separates the options of a question from its prompt. Of several lists, the first counts.
-fn question(mut text: Vec<Block>, answer: Vec<Block>) -> Question {
+fn question(mut text: Vec<Block>, answer: Vec<Block>) -> ReviewQuestion {
     let first_options = text.iter().find_map(options).unwrap_or_default();
     text.retain(|block| options(block).is_none());
-    Question { prompt: text, options: first_options, answer }
+    ReviewQuestion { prompt: text, options: first_options, answer }
 }
 
 /// Review questions: list items whose answers are in `<details>` or quoted. Other text stays with the
 /// next question, or else with the last.
-fn read_questions(blocks: Vec<Placed>) -> Vec<Question> {
+fn read_questions(blocks: Vec<Placed>) -> Vec<ReviewQuestion> {
     let (mut questions, mut text) = (Vec::new(), Vec::new());
     for (_, block) in blocks {
         let items = match (&block, block.items()) {
@@ -315,7 +317,7 @@ fn read_questions(blocks: Vec<Placed>) -> Vec<Question> {
             (_, Some(items)) => items,
             (Block::Details { body, .. }, _)
                 if text.is_empty()
-                    && let Some(Question { answer, .. }) = questions.last_mut() =>
+                    && let Some(ReviewQuestion { answer, .. }) = questions.last_mut() =>
             {
                 answer.extend_from_slice(body);
                 continue;

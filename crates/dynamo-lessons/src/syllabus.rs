@@ -6,7 +6,7 @@ use dynamo_sim::Script;
 
 use crate::event::Event;
 use crate::markdown::{Block, Inline, blocks, plain};
-use crate::{Act, End, Lesson, Problem, Step, read, syntax};
+use crate::{Act, End, Lesson, LessonStep, Problem, read, syntax};
 
 static LESSONS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/lessons");
 
@@ -94,7 +94,7 @@ pub struct Term {
 impl Term {
     /// A tiny lesson: the sentence, and the run up to where the term is seen.
     pub fn lesson(&self) -> Lesson {
-        let step = Step {
+        let step = LessonStep {
             line: 1,
             title: self.name.clone(),
             text: self.text.clone(),

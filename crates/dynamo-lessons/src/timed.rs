@@ -4,9 +4,9 @@
 use dynamo_sim::script::{Line, Trigger};
 use dynamo_sim::{Moment, Script};
 
-use crate::{Act, End, Goal, Lesson, Step};
+use crate::{Act, End, Goal, Lesson, LessonStep};
 
-impl Step {
+impl LessonStep {
     /// The time of its `until` line.
     pub fn stop(&self) -> Option<Moment> {
         match &self.act {
@@ -27,7 +27,7 @@ impl Lesson {
     /// The script that a student sees at a step. It ends where the next solution begins.
     pub fn script_at(&self, step: usize) -> Script {
         let mut script = self.script.clone();
-        let Some(goal) = self.steps.iter().skip(step).find_map(Step::continued_goal) else {
+        let Some(goal) = self.steps.iter().skip(step).find_map(LessonStep::continued_goal) else {
             return script;
         };
         let is_past = |it: &Line| matches!(it.trigger, Trigger::At(at) if at <= goal.from);

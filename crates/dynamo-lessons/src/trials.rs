@@ -8,7 +8,7 @@ use dynamo_sim::script::{
 use dynamo_sim::trace::{Access, Started};
 use dynamo_sim::{Command, Moment, Run, Script, Setup, Time, TraceEvent, View, hold};
 
-use crate::{Act, Goal, Lesson, Step};
+use crate::{Act, Goal, Lesson, LessonStep};
 
 /// This many puts in a row are left out together.
 const BATCH: usize = 8;
@@ -48,7 +48,7 @@ impl Trial {
 /// The trial attempts of an exercise. They run in slices, so that a page can respond in between.
 pub struct Trials {
     all: Vec<Trial>,
-    step: Step,
+    step: LessonStep,
     goal: Goal,
     script: Script,
     running: Option<Run>,

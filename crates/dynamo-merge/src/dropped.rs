@@ -8,7 +8,7 @@ use super::draft::{Draft, Start};
 use super::effects::{Change, Edit, loss};
 use super::lists::List;
 use super::prose::words;
-use super::row::{Cell, Kind, Row};
+use super::row::{Cell, Row, RowKind};
 
 /// So many lists are compared in their other ways, each of which needs a new table.
 const MOST_LISTS: usize = 4;
@@ -72,7 +72,7 @@ impl Comparison {
 /// Whether a result that no sibling has still accounts for a change: it has all of its words.
 fn includes(row: &Row, result: &Cell, change: &Change) -> bool {
     if change.edit == Edit::Removed {
-        return row.kind == Kind::Words;
+        return row.kind == RowKind::Words;
     }
     let [result, changed] =
         [result, &row.cells[change.column]].map(|cell| words(cell.as_deref().unwrap_or_default()));

@@ -4,7 +4,7 @@ use dynamo_core::ClientId;
 
 use super::comparison::Comparison;
 use super::numbers::{are_equal, number, sum};
-use super::row::{Cell, Kind, Row, shortened};
+use super::row::{Cell, Row, RowKind, shortened};
 
 /// How a sibling came to its cell.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -52,7 +52,7 @@ pub struct Loss {
 
 /// What there is to say about a row's result.
 #[derive(Debug, Default)]
-pub struct Verdict {
+pub struct RowVerdict {
     /// What it loses or brings back.
     pub losses: Vec<Loss>,
     /// Whether it is the sum of the changes.
@@ -110,9 +110,9 @@ impl Comparison {
     }
 
     /// Judges the result of a row.
-    pub fn verdict(&self, row: &Row, result: &Cell) -> Verdict {
+    pub fn verdict(&self, row: &Row, result: &Cell) -> RowVerdict {
         let total = number(result).and_then(|it| Some(are_equal(it, &self.total(row)?)));
-        let mut verdict = Verdict { is_total: total == Some(true), ..Verdict::default() };
+        let mut verdict = RowVerdict { is_total: total == Some(true), ..RowVerdict::default() };
         verdict.miscount = self.miscount(row, result).filter(|_| total == Some(false));
         let is_result = |column: usize| row.agree(&row.cells[column], result);
         if result.is_some() && !verdict.is_total && !self.options(row).into_iter().any(is_result) {
@@ -134,7 +134,7 @@ impl Comparison {
 }
 
 fn quote(row: &Row, cell: &Cell) -> Option<String> {
-    let text = row.show(cell).filter(|_| row.kind != Kind::Item)?;
+    let text = row.show(cell).filter(|_| row.kind != RowKind::Item)?;
     Some(format!("“{}”", shortened(&text)))
 }
 
@@ -146,7 +146,7 @@ pub(super) fn loss(row: &Row, change: &Change) -> Loss {
             format!("The key comes back, although {who} deleted it.")
         }
         (Edit::Removed, _) => {
-            let words = quote(row, &change.before).filter(|_| row.kind == Kind::Words);
+            let words = quote(row, &change.before).filter(|_| row.kind == RowKind::Words);
             format!("{} comes back, although {who} removed it.", words.unwrap_or(subject))
         }
         _ if row.is_key() => format!("{who}’s value is lost."),
@@ -154,7 +154,7 @@ pub(super) fn loss(row: &Row, change: &Change) -> Loss {
         (Edit::Written, Some(new)) => format!("{who}’s {new} for {subject} is dropped."),
         (Edit::Written, None) => format!("{subject} is dropped from {who}’s version."),
         (Edit::Added, new) => {
-            let words = new.filter(|_| row.kind == Kind::Words);
+            let words = new.filter(|_| row.kind == RowKind::Words);
             format!("{} is lost, although {who} added it.", words.unwrap_or(subject))
         }
         (Edit::Changed, new) => {

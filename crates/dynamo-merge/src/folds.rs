@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use super::line::Line;
+use super::line::CardLine;
 
 /// A run of common lines is folded if it would take more lines than this on a card.
 const LONGEST_RUN: usize = 4;
@@ -10,7 +10,7 @@ const LONGEST_RUN: usize = 4;
 const LINE: usize = 48;
 
 /// Keeps the headings of every difference in view. Other lists need no choice of their matching.
-pub(super) fn mark_headings(lines: &mut [Line]) {
+pub(super) fn mark_headings(lines: &mut [CardLine]) {
     let mut depth = 0;
     for line in lines.iter_mut().rev() {
         line.is_essential |= line.depth < depth;
@@ -23,8 +23,8 @@ pub(super) fn mark_headings(lines: &mut [Line]) {
 }
 
 /// The long runs of common lines. A short first line stays, to show what a run is about.
-pub fn folds(lines: &[Line]) -> Vec<Range<usize>> {
-    let height = |line: &Line| {
+pub fn folds(lines: &[CardLine]) -> Vec<Range<usize>> {
+    let height = |line: &CardLine| {
         1 + line.sides.iter().flatten().next().map_or(0, |side| side.text().len() / LINE)
     };
     let (mut folds, mut start) = (Vec::new(), 0);

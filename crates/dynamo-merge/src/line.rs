@@ -1,10 +1,10 @@
 //! A line that runs across the cards of a merge: what each sibling and the result say in it.
 
-use super::row::{Cell, Kind, Row};
+use super::row::{Cell, Row, RowKind};
 
 /// One line of every card.
 #[derive(Default)]
-pub struct Line {
+pub struct CardLine {
     /// The index of its row. Headings and unchanged text have none.
     pub row: Option<usize>,
     /// How far it is indented.
@@ -72,7 +72,7 @@ pub enum Remedy {
     AddUp(String),
 }
 
-impl Line {
+impl CardLine {
     pub(super) fn phrases(&mut self) -> impl Iterator<Item = &mut Phrase> {
         self.sides.iter_mut().chain([&mut self.result]).flatten()
     }
@@ -94,9 +94,9 @@ impl Phrase {
             (_, None, _) if name.is_empty() => Phrase::description("key deleted"),
             (_, None, _) => Phrase::description(&format!("no {name}")),
             _ if row.is_key() => Phrase::description("key kept"),
-            (Kind::Presence, ..) => Phrase::literal(&format!("{name}:")),
-            (Kind::Item, _, None) => Phrase::literal(name),
-            (Kind::Item, _, Some(fields)) => Phrase::literal(&format!("{name}: {fields}")),
+            (RowKind::Presence, ..) => Phrase::literal(&format!("{name}:")),
+            (RowKind::Item, _, None) => Phrase::literal(name),
+            (RowKind::Item, _, Some(fields)) => Phrase::literal(&format!("{name}: {fields}")),
             (_, _, Some(text)) => Phrase::literal(&text).placed(row, cell),
             (_, _, None) => Phrase::description("(nothing)").placed(row, cell),
         }

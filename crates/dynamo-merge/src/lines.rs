@@ -5,8 +5,8 @@ use itertools::Itertools;
 use super::comparison::Comparison;
 use super::draft::{Choice, Draft, Rule};
 use super::effects::{Change, Edit, Loss};
-use super::line::{Line, Phrase, Remedy, Warning, Wording};
-use super::row::{Cell, Doubt, Heading, Kind, Row, shortened};
+use super::line::{CardLine, Phrase, Remedy, Warning, Wording};
+use super::row::{Cell, Doubt, Heading, Row, RowKind, shortened};
 use super::table::Place;
 use super::{folds, sentences};
 
@@ -15,7 +15,7 @@ const MOST_NAMED: usize = 5;
 
 impl Comparison {
     /// The whole value of each sibling and of the result, line by line.
-    pub fn lines(&self, draft: &Draft) -> Vec<Line> {
+    pub fn lines(&self, draft: &Draft) -> Vec<CardLine> {
         let (results, mut lines) = (self.results(draft), Vec::new());
         let cells = results.iter().map(|result| result.clone().flatten()).collect_vec();
         for place in self.table.places(&cells, self.model(draft)) {
@@ -41,7 +41,7 @@ impl Comparison {
                 names.push(row.subject());
                 unclear += usize::from(row.doubt == Some(Doubt::Comma));
                 unplaced += usize::from(row.doubt == Some(Doubt::Place));
-                is_left_by_rule &= draft.choice(row).is_none() && row.kind != Kind::Presence;
+                is_left_by_rule &= draft.choice(row).is_none() && row.kind != RowKind::Presence;
             }
         }
         let why = match self.rule(draft).filter(|_| is_left_by_rule) {
@@ -70,16 +70,16 @@ impl Comparison {
         })
     }
 
-    fn heading(&self, heading: &Heading, results: &[Option<Cell>]) -> Line {
+    fn heading(&self, heading: &Heading, results: &[Option<Cell>]) -> CardLine {
         let phrase = || Phrase::literal(&format!("{}:", heading.name));
         let side =
             |column| heading.within.is_none_or(|at| self.rows()[at].has(column)).then(phrase);
-        Line {
+        CardLine {
             depth: heading.depth - 1,
             sides: (0..self.ancestry.siblings.len()).map(side).collect(),
             result: is_kept(heading.within, results).then(phrase),
             list: self.nested_list(&heading.label),
-            ..Line::default()
+            ..CardLine::default()
         }
     }
 
@@ -87,7 +87,7 @@ impl Comparison {
         self.lists().iter().position(|list| !label.is_empty() && list.label == label)
     }
 
-    fn line(&self, draft: &Draft, at: usize, results: &[Option<Cell>]) -> Option<Line> {
+    fn line(&self, draft: &Draft, at: usize, results: &[Option<Cell>]) -> Option<CardLine> {
         let (row, result) = (self.rows().get(at)?, results[at].as_ref());
         let (options, changes, total) = (self.options(row), self.changes(row), self.total(row));
         let first = options.first().map_or(&None, |column| &row.cells[*column]);
@@ -99,7 +99,7 @@ impl Comparison {
         if !is_choice && first.is_none() && changes.is_empty() {
             return None;
         }
-        let mut line = Line {
+        let mut line = CardLine {
             row: Some(at),
             depth: row.depth.saturating_sub(1),
             sides: vec![None; self.ancestry.siblings.len()],
@@ -107,7 +107,7 @@ impl Comparison {
             is_open: result.is_none(),
             list: self.nested_list(&row.label),
             is_essential: is_choice,
-            ..Line::default()
+            ..CardLine::default()
         };
         for &column in &options {
             let mut side = Phrase::of(row, &row.cells[column]);
@@ -146,7 +146,7 @@ impl Comparison {
         Some(line)
     }
 
-    fn judge(&self, row: &Row, result: &Cell, line: &mut Line) {
+    fn judge(&self, row: &Row, result: &Cell, line: &mut CardLine) {
         let verdict = self.verdict(row, result);
         if let Some(phrase) = &mut line.result {
             if verdict.is_total {
@@ -178,7 +178,7 @@ fn note(row: &Row, change: &Change, has_total: bool) -> String {
         _ if row.is_key() => String::new(),
         (Edit::Written, _) => String::new(),
         (Edit::Added, _) => "added".into(),
-        (Edit::Removed, _) if row.kind == Kind::Words => format!("removed “{before}”"),
+        (Edit::Removed, _) if row.kind == RowKind::Words => format!("removed “{before}”"),
         (Edit::Removed, _) => "removed".into(),
         (Edit::Changed, Some(step)) if has_total => step,
         (Edit::Changed, _) => format!("was {before}"),

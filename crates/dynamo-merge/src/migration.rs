@@ -10,7 +10,7 @@ use super::draft::Draft;
 use super::fingerprint;
 use super::lists::Content;
 use super::plain::{ITEMS, WORDS};
-use super::row::{Kind, Row};
+use super::row::{Row, RowKind};
 use crate::json::{Matching, Notation, unquoted};
 
 /// The draft with the same choices. One of this release is returned as it is.
@@ -76,7 +76,7 @@ fn with_whole_items(mut draft: Draft, table: &Comparison) -> Draft {
     }
     let released =
         siblings(table).map(|text| released_items(text.unwrap_or_default())).collect_vec();
-    for row in table.rows().iter().filter(|row| row.kind == Kind::Item) {
+    for row in table.rows().iter().filter(|row| row.kind == RowKind::Item) {
         if draft.choice(row).is_some() {
             continue;
         }

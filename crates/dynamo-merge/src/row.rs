@@ -7,7 +7,7 @@ pub(crate) type Cell = Option<String>;
 
 /// What a row compares.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kind {
+pub enum RowKind {
     /// Whether the key, an object or an array exists. Its content has rows of its own.
     Presence,
     /// Whether a list has an item. Its cells summarize a record.
@@ -49,7 +49,7 @@ pub struct Row {
     /// How much of the label names a list.
     pub(super) indent: usize,
     /// What it compares.
-    pub kind: Kind,
+    pub kind: RowKind,
     /// One for each column. The siblings come first.
     pub cells: Vec<Cell>,
     /// The `Presence` row of what contains it.
@@ -76,14 +76,14 @@ impl Row {
             own.lines().filter(|item| with.lines().any(|it| it == *item)).collect()
         };
         match (self.kind, one, other) {
-            (Kind::Order, Some(one), Some(other)) => shared(one, other) == shared(other, one),
+            (RowKind::Order, Some(one), Some(other)) => shared(one, other) == shared(other, one),
             _ => one == other,
         }
     }
 
     /// Whether it chooses between a tombstone and a value.
     pub(crate) fn is_key(&self) -> bool {
-        self.kind == Kind::Presence && self.label.is_empty()
+        self.kind == RowKind::Presence && self.label.is_empty()
     }
 
     /// Its heading.
@@ -98,16 +98,16 @@ impl Row {
     /// Its name in a sentence.
     pub fn subject(&self) -> String {
         match self.kind {
-            Kind::Words if self.follows_words => format!("the text {}", self.label),
-            Kind::Words => self.label().into(),
-            Kind::Item => shortened(&self.label[self.indent..]),
+            RowKind::Words if self.follows_words => format!("the text {}", self.label),
+            RowKind::Words => self.label().into(),
+            RowKind::Item => shortened(&self.label[self.indent..]),
             _ => shortened(self.label()),
         }
     }
 
     /// Whether a result can be typed.
     pub fn is_editable(&self) -> bool {
-        matches!(self.kind, Kind::String | Kind::Json | Kind::Words | Kind::Field)
+        matches!(self.kind, RowKind::String | RowKind::Json | RowKind::Words | RowKind::Field)
     }
 
     /// The user's text in a cell, if there is any.
@@ -115,13 +115,13 @@ impl Row {
         let text = cell.as_ref()?;
         let looks_equal = |it: &String| it != text && it.trim() == text.trim();
         let text = match self.kind {
-            Kind::Order => text.replace('\n', ", "),
-            Kind::String => unquoted(text),
-            Kind::Words if self.cells.iter().flatten().any(looks_equal) => {
+            RowKind::Order => text.replace('\n', ", "),
+            RowKind::String => unquoted(text),
+            RowKind::Words if self.cells.iter().flatten().any(looks_equal) => {
                 text.replace(' ', "␣").replace('\n', "↵")
             }
-            Kind::Words => text.trim_start().into(),
-            Kind::Json | Kind::Item | Kind::Presence | Kind::Field => text.clone(),
+            RowKind::Words => text.trim_start().into(),
+            RowKind::Json | RowKind::Item | RowKind::Presence | RowKind::Field => text.clone(),
         };
         (!text.is_empty()).then_some(text)
     }
@@ -130,7 +130,7 @@ impl Row {
     /// place, and an item is left out.
     pub(super) fn gap(&self) -> Cell {
         match self.kind {
-            Kind::Words => {
+            RowKind::Words => {
                 let words = self.cells.iter().flatten().find(|it| !it.is_empty())?;
                 Some(words[..words.len() - words.trim_start().len()].into())
             }
@@ -148,17 +148,17 @@ impl Row {
     pub(super) fn parse(&self, typed: &str) -> Option<String> {
         let respelled = Some(canonical(typed));
         match self.kind {
-            Kind::String => Some(quoted(typed)),
+            RowKind::String => Some(quoted(typed)),
             // Unquoted, it would move the later fields into other columns.
-            Kind::Field if self.would_split(typed) => {
+            RowKind::Field if self.would_split(typed) => {
                 Some(format!("\"{}\"", typed.replace('"', "\"\"")))
             }
-            Kind::Field => Some(typed.into()),
-            Kind::Json if self.cells.contains(&respelled) => respelled,
-            Kind::Words if typed.is_empty() || typed.starts_with(['␣', '↵']) => {
+            RowKind::Field => Some(typed.into()),
+            RowKind::Json if self.cells.contains(&respelled) => respelled,
+            RowKind::Words if typed.is_empty() || typed.starts_with(['␣', '↵']) => {
                 Some(typed.replace('␣', " ").replace('↵', "\n"))
             }
-            Kind::Words => {
+            RowKind::Words => {
                 let model = self.cells.iter().flatten().find(|it| !it.is_empty())?;
                 Some(format!("{}{typed}", &model[..model.len() - model.trim_start().len()]))
             }

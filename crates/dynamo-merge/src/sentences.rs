@@ -1,23 +1,23 @@
 //! Breaks a text into lines where its own lines and sentences end, so that words which differ are
 //! read in their sentence.
 
-use super::line::{Line, Phrase};
+use super::line::{CardLine, Phrase};
 use super::prose::words;
-use super::row::{Kind, Row};
+use super::row::{Row, RowKind};
 
 /// A longer sentence continues in the next line, so that a choice stays small; in bytes.
 const LONGEST: usize = 120;
 
 /// Moves unchanged words into the lines of the differences beside them, and gives each remaining
 /// sentence a line. Other kinds of rows stay as they are.
-pub(crate) fn reflow(lines: Vec<Line>, rows: &[Row]) -> Vec<Line> {
-    let text_of = |line: &Line| {
+pub(crate) fn reflow(lines: Vec<CardLine>, rows: &[Row]) -> Vec<CardLine> {
+    let text_of = |line: &CardLine| {
         let row = &rows[line.row?];
         let cells = if line.is_essential { &row.cells } else { &row.cells[..line.sides.len()] };
         let text = cells.iter().flatten().find(|text| !text.is_empty());
-        (row.kind == Kind::Words).then(|| text.map_or("", String::as_str))
+        (row.kind == RowKind::Words).then(|| text.map_or("", String::as_str))
     };
-    let (mut flowed, mut lines) = (Vec::<Line>::new(), lines.into_iter().peekable());
+    let (mut flowed, mut lines) = (Vec::<CardLine>::new(), lines.into_iter().peekable());
     // The words that begin the next line, and those of the last difference.
     let (mut start, mut previous) = (String::new(), None);
     while let Some(mut line) = lines.next() {
@@ -36,12 +36,12 @@ pub(crate) fn reflow(lines: Vec<Line>, rows: &[Row]) -> Vec<Line> {
         let run = std::mem::take(&mut start) + text;
         let Pieces { end, whole, rest } =
             cut(previous.take(), &run, lines.peek().and_then(text_of));
-        for phrase in flowed.last_mut().into_iter().flat_map(Line::phrases) {
+        for phrase in flowed.last_mut().into_iter().flat_map(CardLine::phrases) {
             phrase.after += end;
         }
         for sentence in whole {
             let (sides, result) = (line.sides.clone(), line.result.clone());
-            let mut common = Line { sides, result, ..Line::default() };
+            let mut common = CardLine { sides, result, ..CardLine::default() };
             for phrase in common.phrases() {
                 *phrase = Phrase::literal(trimmed(sentence));
             }
@@ -49,7 +49,7 @@ pub(crate) fn reflow(lines: Vec<Line>, rows: &[Row]) -> Vec<Line> {
         }
         start = rest.into();
     }
-    flowed.iter_mut().flat_map(Line::phrases).for_each(Phrase::set_apart);
+    flowed.iter_mut().flat_map(CardLine::phrases).for_each(Phrase::set_apart);
     flowed
 }
 

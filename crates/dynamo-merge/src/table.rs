@@ -15,7 +15,7 @@ use super::lists::Lists;
 use super::order::moved;
 use super::prose::{self, Run};
 use super::replacements::{self, Fork};
-use super::row::{Cell, Doubt, Heading, Kind, Row, shortened};
+use super::row::{Cell, Doubt, Heading, Row, RowKind, shortened};
 use super::separators::Style;
 use crate::json;
 use crate::json::{Entry, Matching, Notation, canonical, syntax_error, unquoted};
@@ -117,7 +117,7 @@ impl Table {
         table
     }
 
-    fn row(&mut self, kind: Kind, path: &Path, cells: Vec<Cell>) -> usize {
+    fn row(&mut self, kind: RowKind, path: &Path, cells: Vec<Cell>) -> usize {
         let Path { label, name, depth, indent, within, .. } = path.clone();
         let id = fingerprint::of_row(&label, &cells[..self.siblings], &self.ids);
         self.ids.insert(id);
@@ -159,7 +159,7 @@ impl Table {
         match path.reading {
             Reading::Line => return self.line(texts, path, is_missing),
             Reading::Field => {
-                self.row(Kind::Field, path, cells(texts, str::to_owned));
+                self.row(RowKind::Field, path, cells(texts, str::to_owned));
                 return Shape::Cells;
             }
             Reading::Any => {}
@@ -170,7 +170,7 @@ impl Table {
             all.windows(2).all(|it| it[0] == it[1] || canonical(it[0]) == canonical(it[1]))
         };
         if is_missing && (is_root || nested.is_some() && !are_equal(&values)) {
-            let within = Some(self.row(Kind::Presence, path, cells(texts, |_| String::new())));
+            let within = Some(self.row(RowKind::Presence, path, cells(texts, |_| String::new())));
             let inner = Path { within, ..path.clone() };
             return Shape::Optional(Box::new(self.part(texts, &inner, false)));
         }
@@ -181,7 +181,7 @@ impl Table {
                 _ => None,
             };
             let cells = texts.iter().map(|it| it.map(|_| rest.clone().unwrap_or_default()));
-            self.row(Kind::Item, path, cells.collect());
+            self.row(RowKind::Item, path, cells.collect());
         } else if let Some(notation) = nested.filter(|_| !is_missing) {
             // An optional part is headed by the row that says whether it exists.
             let heading = (may_be_absent && !is_root).then(|| {
@@ -195,7 +195,7 @@ impl Table {
         } else if !is_root || values.iter().all(|it| syntax_error(it).is_none()) {
             let is_string = texts.iter().flatten().all(|it| it.starts_with('"'));
             self.row(
-                if is_string { Kind::String } else { Kind::Json },
+                if is_string { RowKind::String } else { RowKind::Json },
                 path,
                 cells(texts, canonical),
             );
@@ -248,7 +248,7 @@ impl Table {
                 }
             };
             // The ID is derived from the released label, so that stored choices find their row.
-            let row = self.row(Kind::Words, &Path { label: released, ..path.clone() }, cells);
+            let row = self.row(RowKind::Words, &Path { label: released, ..path.clone() }, cells);
             self.rows[row].label = label;
             self.rows[row].follows_words = follows_words;
         }
@@ -314,7 +314,7 @@ impl Table {
             };
             if moved.contains(&true) {
                 let cells = orders.iter().zip(texts).map(cell).collect();
-                order_row = Some(self.row(Kind::Order, &child("order".into()), cells));
+                order_row = Some(self.row(RowKind::Order, &child("order".into()), cells));
             }
         }
         Entries { heading: None, punctuation, parts, orders, places, order_row, notation }

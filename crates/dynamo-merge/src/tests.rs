@@ -8,7 +8,7 @@ use itertools::Itertools;
 use super::Rule::{Keep, ThreeWay, Union};
 use super::ancestry::Version;
 use super::dropped::dropped_by;
-use super::effects::Verdict;
+use super::effects::RowVerdict;
 use super::numbers::sum;
 use super::*;
 use crate::json::Matching;
@@ -60,7 +60,7 @@ fn typed(text: &str) -> Draft {
 pub(super) fn warnings(it: &Comparison, draft: &Draft) -> Vec<String> {
     let rows = it.rows().iter().zip(it.results(draft));
     let verdicts = rows.filter_map(|(row, result)| Some(it.verdict(row, &result?)));
-    let own = |it: &Verdict| it.own.as_ref().map(|it| format!("own: {it}"));
+    let own = |it: &RowVerdict| it.own.as_ref().map(|it| format!("own: {it}"));
     verdicts
         .flat_map(|it| {
             own(&it)

@@ -61,7 +61,7 @@ pub struct Mark {
 
 /// Points that belong together.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Line {
+pub struct Series {
     /// What they have in common.
     pub name: String,
     /// From left to right.
@@ -76,7 +76,7 @@ pub struct Chart {
     /// Up.
     pub y: Scale,
     /// Our own results.
-    pub lines: Vec<Line>,
+    pub lines: Vec<Series>,
     /// Results of others.
     pub published: Vec<Mark>,
 }
@@ -175,7 +175,7 @@ impl Chart {
 /// would cover everything below the others. A logarithmic scale has no zero, so the line skips it.
 fn paint_line(
     index: usize,
-    line: &Line,
+    line: &Series,
     is_log: bool,
     at: impl Fn(f64, f64) -> Point,
     items: &mut Vec<Item>,
@@ -218,7 +218,7 @@ mod tests {
     #[test]
     fn a_point_can_be_told_by_its_id_and_says_what_it_is() {
         let mark = |x| Mark { x, y: 0.5, low: 0.4, high: 0.6, title: "half".into() };
-        let line = Line { name: "r=1".into(), marks: Vec::from([mark(1.0), mark(2.0)]) };
+        let line = Series { name: "r=1".into(), marks: Vec::from([mark(1.0), mark(2.0)]) };
         let (x, y) = (scale(1.0, 2.0, false), scale(0.0, 1.0, false));
         let chart = Chart { x, y, lines: Vec::from([line]), published: Vec::new() };
         let items = chart.items(400.0);

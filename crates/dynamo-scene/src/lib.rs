@@ -41,14 +41,14 @@ pub mod difference_marks;
 #[doc(hidden)]
 pub mod film;
 #[doc(hidden)]
-pub mod ladder;
-#[doc(hidden)]
 pub mod layout;
 mod mark;
 #[doc(hidden)]
 pub mod palette;
 #[doc(hidden)]
 pub mod search;
+#[doc(hidden)]
+pub mod sequence_diagram;
 #[doc(hidden)]
 pub mod shape;
 #[doc(hidden)]

@@ -11,7 +11,7 @@ use dynamo_core::message::{Compare, Found, Hashes, Places};
 use dynamo_core::wire::Hash;
 use dynamo_core::{Fact, Key, Message, NodeId, Versions};
 use dynamo_explain::phrases::text::key_words;
-use dynamo_explain::steps::writes::Write;
+use dynamo_explain::steps::writes::EndedWrite;
 use dynamo_sim::trace::EventId;
 use dynamo_sim::{Moment, Run, TraceEvent, View, english};
 
@@ -192,15 +192,17 @@ impl Search {
         let first = sent.first().map_or(last, |it| it.event.0 as usize);
         for (id, record) in trace.iter_from(first).take(last - first) {
             match &record.event {
-                TraceEvent::Noted { node, fact: Fact::NoRoom } => {
-                    let repairer = Write::behind(trace, id).and_then(|write| write.repairer());
+                TraceEvent::Noted { node, fact: Fact::DiskFull } => {
+                    let repairer = EndedWrite::behind(trace, id).and_then(|write| write.repairer());
                     full = full.or((repairer == Some(nodes[0])).then_some((id, *node)));
                 }
                 TraceEvent::Noted { node, fact } if *node == nodes[0] => match fact {
                     Fact::KeyRepaired { key: it, .. } if *it == key && full.is_none() => {
                         repaired = Some(id)
                     }
-                    Fact::ExchangeEnded { .. } | Fact::ExchangeBegun { .. } => ended = Some(id),
+                    Fact::AntiEntropyEnded { .. } | Fact::AntiEntropyStarted { .. } => {
+                        ended = Some(id)
+                    }
                     _ => {}
                 },
                 TraceEvent::NodeCrashed { node } if *node == nodes[0] => ended = Some(id),

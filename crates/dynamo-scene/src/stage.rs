@@ -39,7 +39,7 @@ use std::cell::OnceCell;
 use dynamo_analysis::overview::Overview;
 use dynamo_analysis::pick::Pick;
 use dynamo_analysis::quorums::Quorums;
-use dynamo_analysis::wait::Wait;
+use dynamo_analysis::wait::TimerWait;
 use dynamo_core::{Key, NodeId, RequestId};
 use dynamo_sim::View;
 
@@ -131,7 +131,7 @@ pub struct Drawing<'a> {
     /// The quorums that an explanation outlines.
     pub quorums: Option<&'a Quorums>,
     /// The timer on which the next event depends.
-    pub wait: Option<&'a Wait>,
+    pub wait: Option<&'a TimerWait>,
     /// Whether messages pass too quickly to be followed.
     pub is_fast: bool,
     /// Whether it is a frame of an animation. In a still picture, a message moves along its way

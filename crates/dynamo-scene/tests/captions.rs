@@ -6,7 +6,7 @@ use dynamo_explain::causes;
 use dynamo_explain::label::record_label;
 use dynamo_explain::phrases::Names;
 use dynamo_explain::source::Source;
-use dynamo_scene::ladder::{Context, Events, Scope};
+use dynamo_scene::sequence_diagram::{Context, Events, Scope};
 use dynamo_scene::shape::Shape;
 use dynamo_sim::{Moment, Run, Script, TraceEvent};
 

@@ -2,9 +2,9 @@
 
 mod captions;
 mod imports;
-mod ladder;
 mod models;
 mod notation;
 mod ring;
 mod scenes;
+mod sequence_diagram;
 mod why;

@@ -1,7 +1,7 @@
 //! The replica table, labelled clocks, gossip progress and node colours.
 
 use dynamo_analysis::gossip::Phase;
-use dynamo_analysis::inspect::history::History;
+use dynamo_analysis::inspect::history::VersionHistory;
 use dynamo_analysis::{gossip, replicas};
 use dynamo_core::{Key, NodeId};
 use dynamo_scene::palette::node_class;
@@ -86,7 +86,7 @@ fn a_clock_includes_another_exactly_if_its_version_descends_from_it() {
         let run = run(&format!("versions={mode}"), commands);
         let view = at(&run, 5_000);
         let key = view.minted.keys().next().unwrap();
-        let versions = History::of(run.trace(), &view, key, usize::MAX).versions;
+        let versions = VersionHistory::of(run.trace(), &view, key, usize::MAX).versions;
         assert!(versions.len() > 20);
         let births = versions.iter().map(|it| &it.births[0]);
         let clocks: Vec<_> =

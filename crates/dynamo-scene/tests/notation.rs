@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use dynamo_analysis::inspect::history::History;
+use dynamo_analysis::inspect::history::VersionHistory;
 use dynamo_analysis::replicas::Notation;
 use dynamo_core::{Key, NodeId, RequestId, wire};
 use dynamo_sim::trace::Access;
@@ -26,7 +26,7 @@ fn play(setup: &str, lines: &[&str]) -> (Run, View) {
 /// The text of each version, in the order in which they were stored.
 fn texts(run: &Run, view: &View) -> Vec<String> {
     let notation = Notation::of(run.trace(), view, &key());
-    let history = History::of(run.trace(), view, &key(), usize::MAX);
+    let history = VersionHistory::of(run.trace(), view, &key(), usize::MAX);
     let births = history.versions.iter().flat_map(|it| &it.births);
     births.map(|it| notation.text(&it.versions, &it.dot).replace('\u{a0}', " ")).collect()
 }

@@ -26,7 +26,7 @@ use std::ops::Deref;
 use std::rc::Rc;
 
 use dynamo_lab::health::variant::Variant;
-use dynamo_sim::history::{Place, Tree};
+use dynamo_sim::history::{BranchTree, Place};
 use dynamo_sim::{Script, Time};
 
 use crate::course::exercise::Exercise;
@@ -49,7 +49,7 @@ pub struct Document(Contents);
 #[derive(Clone, Debug, PartialEq)]
 pub struct Contents<Run = SharedRun, Other = Comparison> {
     /// The script with its branches.
-    pub tree: Rc<Tree>,
+    pub tree: Rc<BranchTree>,
     /// The branch that is shown.
     pub place: Place,
     /// The run of that branch, and never a variant of it: this is what is stored and graded.
@@ -119,7 +119,7 @@ fn simulate(script: Script, time: Time, activity: &Activity) -> SharedRun {
 
 impl Document {
     /// Opens a run of a tree. A large one is simulated only in part.
-    pub(super) fn open(tree: Tree, place: Place, activity: Activity, opened: u32) -> Self {
+    pub(super) fn open(tree: BranchTree, place: Place, activity: Activity, opened: u32) -> Self {
         let (run, tree) = (simulate(tree.script(place), Time::ZERO, &activity), Rc::new(tree));
         let labelling = Rc::new(Labelling::of(&tree, place, &activity));
         let step_ids = Rc::new(StepIds::new(&tree));

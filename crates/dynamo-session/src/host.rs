@@ -8,7 +8,7 @@ use dynamo_sim::script::{OperationCommand, OperationKind};
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{Command, ParseError, Script, TraceEvent};
 
-use crate::session::{Input, Session};
+use crate::session::{Session, UserInput};
 
 /// The state in which a line of a script plays, as after a click.
 ///
@@ -18,7 +18,7 @@ use crate::session::{Input, Session};
 pub fn act(session: &Session, line: &str) -> Result<Session, String> {
     check_directable(session)?;
     give(session, line, |_, command| match command {
-        Command::Operation(request) => Input::Request(request),
+        Command::Operation(request) => UserInput::Request(request),
         other => other.into(),
     })
 }
@@ -47,14 +47,14 @@ pub fn act_verbatim(session: &Session, line: &str) -> Result<Session, String> {
         {
             request.operation = script.next_operation(request.client);
         }
-        Input::Verbatim(command)
+        UserInput::Verbatim(command)
     })
 }
 
 fn give(
     session: &Session,
     line: &str,
-    input: fn(&Script, Command) -> Input,
+    input: fn(&Script, Command) -> UserInput,
 ) -> Result<Session, String> {
     if line.trim().contains(['\n', '\r']) {
         return Err("expected one action on one line".into());

@@ -13,7 +13,7 @@ use std::rc::Rc;
 pub use dynamo_analysis::overview::Mode;
 use dynamo_analysis::pick::Pick;
 use dynamo_core::{Key, NodeId};
-use dynamo_explain::steps::Step;
+use dynamo_explain::steps::RunStep;
 use dynamo_lessons::Tab;
 use dynamo_merge::Draft;
 use dynamo_sim::Moment;
@@ -109,7 +109,7 @@ impl Selection {
     }
 
     /// Focuses the key of a step. One key draws only that key, and All keys highlights it.
-    pub(super) fn follow_step(&mut self, step: &Step) {
+    pub(super) fn follow_step(&mut self, step: &RunStep) {
         if self.mode != Mode::Gossip && step.key.is_some() && step.key != self.focus {
             (self.focus, self.is_typed) = (step.key.clone(), false);
         }

@@ -55,7 +55,7 @@ use crate::trace::problems;
 pub use action::Action;
 use action::Interrupts;
 pub use branches::Branching;
-pub use input::Input;
+pub use input::UserInput;
 pub(crate) use layers::{Layer, Layers};
 pub use merge::Merge;
 pub use offers::Offers;

@@ -10,9 +10,9 @@ pub mod node;
 pub mod pair;
 pub mod phrase;
 pub mod replay;
+pub mod ring_data;
 pub mod rings;
 mod seats;
-pub mod sight;
 pub mod trees;
 pub mod watch;
 
@@ -23,9 +23,9 @@ use dynamo_analysis::quorums::{Counted, Quorums};
 use dynamo_analysis::request::latest_request;
 use dynamo_core::{Key, NodeId, RequestId, Zone};
 use dynamo_explain::phrases::Names;
-use dynamo_explain::walkthrough::Picture;
+use dynamo_explain::walkthrough::Highlight;
 use dynamo_lessons::Tab;
-use dynamo_sim::history::{Place, Tree};
+use dynamo_sim::history::{BranchTree, Place};
 use dynamo_sim::trace::{Ended, EventId};
 use dynamo_sim::view::RequestView;
 use dynamo_sim::{Command, Moment, TraceEvent, View};
@@ -38,7 +38,7 @@ use crate::selection::why::Why;
 use crate::session::Rest;
 use crate::shown::health::Report;
 use crate::shown::pair::Beside;
-use crate::status::Status;
+use crate::status::ClusterStatus;
 use crate::trace::index::key_or_first;
 use crate::trace::shared::{SharedRun, Viewer};
 use crate::words;
@@ -47,7 +47,7 @@ use crate::words;
 #[derive(Clone, Debug)]
 pub struct Shown {
     /// The run that was opened, with its branches.
-    pub tree: Rc<Tree>,
+    pub tree: Rc<BranchTree>,
     /// Which run of the tree is shown.
     pub place: Place,
     /// The pictured run: that one, or its variant while "Why?" explains it.
@@ -81,7 +81,7 @@ pub struct Shown {
     /// Where a button applies, unless that is the current moment.
     pub rest: Option<Rc<Rest>>,
     /// What is wrong with the cluster. Only free play has it.
-    pub status: Option<Rc<Status>>,
+    pub status: Option<Rc<ClusterStatus>>,
 }
 
 /// Panels are rendered only at events and at the ends of steps.
@@ -193,7 +193,7 @@ impl Shown {
     }
 
     /// What the open explanation adds to the ring at this moment.
-    pub fn reason(&self) -> Option<Picture> {
+    pub fn reason(&self) -> Option<Highlight> {
         self.why.as_ref()?.picture(self.view.moment)
     }
 

@@ -69,7 +69,7 @@ impl Remedy {
 
 /// One thing that is wrong.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Problem {
+pub struct ClusterProblem {
     /// What it is about.
     pub concern: Concern,
     /// A short sentence.
@@ -80,16 +80,16 @@ pub struct Problem {
     pub remedies: Vec<Remedy>,
 }
 
-impl Problem {
-    fn new(concern: Concern, headline: String, detail: &str) -> Problem {
-        Problem { concern, headline, detail: detail.into(), remedies: Vec::new() }
+impl ClusterProblem {
+    fn new(concern: Concern, headline: String, detail: &str) -> ClusterProblem {
+        ClusterProblem { concern, headline, detail: detail.into(), remedies: Vec::new() }
     }
 }
 
 /// What is wrong with the stored data. The default says nothing about it.
 #[derive(Debug, Default)]
 pub struct Damage {
-    problems: Vec<Problem>,
+    problems: Vec<ClusterProblem>,
     /// The number of nodes that would stay stale after all hints were delivered.
     repairs: usize,
     is_converged: bool,
@@ -114,11 +114,11 @@ impl Damage {
 
 /// The state of the cluster at a glance.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Status {
+pub struct ClusterStatus {
     /// What is wrong where the next click applies, the most important first.
-    pub problems: Vec<Problem>,
+    pub problems: Vec<ClusterProblem>,
     /// What is wrong in the picture, which may be behind that.
-    pub pictured: Vec<Problem>,
+    pub pictured: Vec<ClusterProblem>,
     /// Whether "Recover all" is offered, because no single remedy is enough.
     pub offers_recovery: bool,
     is_converged: bool,
@@ -141,9 +141,9 @@ pub struct Situation<'a> {
     pub has_shortcuts: bool,
 }
 
-impl Status {
+impl ClusterStatus {
     /// Combines the faults of a situation with the last known damage.
-    pub fn of(situation: Situation<'_>, damage: &Damage) -> Status {
+    pub fn of(situation: Situation<'_>, damage: &Damage) -> ClusterStatus {
         let Situation { in_turn, on_screen, is_playing, has_shortcuts, .. } = situation;
         let mut problems = problems_in(in_turn, situation, damage);
         let pictured = if in_turn.moment == on_screen.moment {
@@ -165,7 +165,7 @@ impl Status {
         });
         // While a recovery plays, the last survey still counts the repairs that it includes.
         let offers_recovery = has_shortcuts && !problems.is_empty() && (clicks > 1 || needs_time);
-        Status { problems, pictured, offers_recovery, is_converged: damage.is_converged }
+        ClusterStatus { problems, pictured, offers_recovery, is_converged: damage.is_converged }
     }
 
     /// Whether nothing is broken and no replica is left behind.
@@ -191,7 +191,7 @@ impl Status {
     }
 
     /// The problems that get a sentence. Leftovers wait until the cluster is healthy.
-    fn urgent(&self) -> &[Problem] {
+    fn urgent(&self) -> &[ClusterProblem] {
         match self.pictured.partition_point(|problem| problem.concern < Concern::Leftover) {
             0 => &self.pictured,
             count => &self.pictured[..count],
@@ -200,7 +200,7 @@ impl Status {
 }
 
 /// The problems of one of a situation's two views, the most important first.
-fn problems_in(view: &View, situation: Situation<'_>, damage: &Damage) -> Vec<Problem> {
+fn problems_in(view: &View, situation: Situation<'_>, damage: &Damage) -> Vec<ClusterProblem> {
     let Situation { run, on_screen, is_playing, has_shortcuts, .. } = situation;
     let mut problems = faults::visible(run, view);
     problems.extend(membership::change(run, view, on_screen));

@@ -8,7 +8,7 @@ use std::fmt::Display;
 
 use dynamo_sim::english;
 use dynamo_sim::history::recorded::Difference;
-use dynamo_sim::history::{BranchError, Place, Tree};
+use dynamo_sim::history::{BranchError, BranchTree, Place};
 
 /// The warnings about a lesson file, as sentences.
 pub fn unused_lines(markdown: &str) -> Vec<String> {
@@ -58,7 +58,7 @@ pub(crate) fn differs(difference: &Difference) -> String {
 }
 
 /// The name of a run in a tree.
-pub fn run_name(tree: &Tree, place: Place) -> String {
+pub fn run_name(tree: &BranchTree, place: Place) -> String {
     tree.branch(place).map_or_else(|| "Original run".to_string(), |branch| branch.name.clone())
 }
 

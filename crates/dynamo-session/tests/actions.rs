@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use dynamo_analysis::replicas::{Status, rows};
+use dynamo_analysis::replicas::{ReplicaStatus, rows};
 use dynamo_analysis::request::latest_request;
 use dynamo_core::{Key, NodeId};
 use dynamo_lessons::Tab;
@@ -19,7 +19,7 @@ fn basket() -> Key {
     Key::new("basket").expect("a key")
 }
 
-fn statuses(session: &Session) -> Vec<Status> {
+fn statuses(session: &Session) -> Vec<ReplicaStatus> {
     rows(&view(session), &basket()).iter().map(|row| row.status).collect()
 }
 
@@ -40,7 +40,7 @@ fn a_put_pauses_only_after_every_replica_is_written() {
         for step in [FRAME, Action::Clock(Clock::Still)] {
             assert_eq!(
                 statuses(&play(put.clone(), &step, 900))[..3],
-                [Status::Current; 3],
+                [ReplicaStatus::Current; 3],
                 "{seed}"
             );
         }
@@ -52,15 +52,17 @@ fn a_get_pauses_only_after_read_repair() {
     let lines = ["crash n3", "c1 put basket milk", "restart n3"];
     let start = cluster("nodes=3 exchange-every=never");
     let stale = lines.iter().fold(start, |it, line| animated(&it, command(line)));
-    assert_eq!(statuses(&stale)[2], Status::Empty);
-    assert_eq!(statuses(&animated(&stale, command("c1 get basket"))), [Status::Current; 3]);
+    assert_eq!(statuses(&stale)[2], ReplicaStatus::Empty);
+    assert_eq!(statuses(&animated(&stale, command("c1 get basket"))), [ReplicaStatus::Current; 3]);
 }
 
 #[test]
 fn a_crash_in_a_put_moves_its_result() {
     let put = Session::default().reduce(command("c1 put basket milk via n1"));
     for state in [put.reduce(Playback::Pause), put] {
-        assert!(statuses(&state.reduce(aimed("crash n3")).at_result()).contains(&Status::Hint));
+        assert!(
+            statuses(&state.reduce(aimed("crash n3")).at_result()).contains(&ReplicaStatus::Hint)
+        );
     }
 }
 
@@ -71,7 +73,10 @@ fn raising_n_r_and_w_in_quick_succession_leaves_puts_working() {
             Session::default().reduce(n).reduce(command("set r=4")).reduce(command("set w=4"));
         let put = animated(&set, command("c1 put basket milk"));
         assert_eq!(<(u8, u8, u8)>::from(view(&put).settings.quorum), (5, 4, 4));
-        assert_eq!((result(&put), statuses(&put)), (Ended::Stored, vec![Status::Current; 5]));
+        assert_eq!(
+            (result(&put), statuses(&put)),
+            (Ended::Stored, vec![ReplicaStatus::Current; 5])
+        );
     }
 }
 
@@ -93,7 +98,7 @@ fn a_change_of_n_that_a_wipe_destroyed_is_not_shown_and_can_be_made_again() {
         assert_eq!(view(&lost).quorum().n(), 3);
         let again = animated(&lost, Action::in_turn(Preset::Replicas(n)));
         let put = animated(&again, command("c1 put basket milk"));
-        assert_eq!(statuses(&put), vec![Status::Current; n.into()]);
+        assert_eq!(statuses(&put), vec![ReplicaStatus::Current; n.into()]);
     }
 }
 
@@ -124,7 +129,7 @@ fn a_membership_change_plays_until_the_keys_have_moved() {
             let changed = animated(&written, action.clone());
             let view = view(&changed);
             assert!(view.ring.members().iter().all(|it| view.membership(it.node).age() == 1));
-            assert_eq!(statuses(&changed), [Status::Current; 3], "{nodes} {action:?}");
+            assert_eq!(statuses(&changed), [ReplicaStatus::Current; 3], "{nodes} {action:?}");
         }
     }
 }

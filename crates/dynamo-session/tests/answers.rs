@@ -6,7 +6,7 @@ use dynamo_session::commands::offers::quorum_limits;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::selection::Mode;
 use dynamo_session::session::{Action, Playback, Select, Session};
-use dynamo_session::shown::sight::{Frame, Sight};
+use dynamo_session::shown::ring_data::{Frame, RingData};
 use dynamo_sim::trace::EventId;
 use dynamo_sim::{Moment, Run, Time};
 
@@ -179,7 +179,7 @@ fn a_paused_node_starts_its_repair_when_it_resumes() {
         let run = Run::new(text.parse().expect("a script"));
         let mut records = run.trace().iter().map(|(_, record)| record);
         let begun = records.find(|record| {
-            matches!(dynamo_explain::steps::noted(record), Some((_, Fact::RepairBegun { .. })))
+            matches!(dynamo_explain::steps::noted(record), Some((_, Fact::RepairStarted { .. })))
         });
         begun.map(|record| record.moment.time)
     };
@@ -222,7 +222,7 @@ fn the_log_and_the_ring_show_combining_marks_as_typed() {
     let run = &session.document.run;
     let rows = (0..run.get().trace().len() as u32).filter_map(|id| run.row_of(EventId(id)));
     assert_eq!(rows.filter(|row| row.row.what.contains("दूध")).count(), 2);
-    let items = Sight::of(&session, Moment::at(Time(1_000))).items(Frame::default());
+    let items = RingData::of(&session, Moment::at(Time(1_000))).items(Frame::default());
     let titles: String = items.iter().filter_map(|item| item.title.clone()).collect();
     assert!(titles.contains("दूध") && !titles.contains("\\u"), "{titles}");
 }
@@ -230,7 +230,7 @@ fn the_log_and_the_ring_show_combining_marks_as_typed() {
 #[test]
 fn all_keys_marks_a_deleted_key() {
     let drawn = |session: &Session| {
-        format!("{:?}", Sight::of(session, session.playhead()).items(Frame::default()))
+        format!("{:?}", RingData::of(session, session.playhead()).items(Frame::default()))
     };
     let deleted =
         clicked(&["c1 put basket milk", "c1 delete basket"]).reduce(Select::Mode(Mode::Keys));

@@ -6,11 +6,11 @@ use dynamo_core::{ClientId, NodeId};
 use dynamo_scene::layout::Size;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::selection::Mode;
-use dynamo_session::session::{Action, Clock, Input, Playback, Select, Session, Touring};
-use dynamo_session::shown::sight::{Frame, Sight};
+use dynamo_session::session::{Action, Clock, Playback, Select, Session, Touring, UserInput};
+use dynamo_session::shown::ring_data::{Frame, RingData};
 use dynamo_session::tour::chapter::Chapter;
 use dynamo_session::tour::insight::Insight;
-use dynamo_session::tour::suggestion::Step;
+use dynamo_session::tour::suggestion::TourStep;
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{Moment, Time, hold};
 
@@ -24,7 +24,7 @@ use super::narration::watch;
 fn follow(mut session: Session, chapter: Chapter) -> Vec<String> {
     let mut told = Vec::new();
     while let Some(next) = session.suggestion().filter(|it| it.chapter == chapter) {
-        if matches!(next.step, Step::Enter(_) | Step::End) {
+        if matches!(next.step, TourStep::Enter(_) | TourStep::End) {
             break;
         }
         session = after(&session, Touring::Next);
@@ -46,7 +46,8 @@ fn enter(chapter: Chapter) -> Session {
 /// The words on the stage of a laptop and of a phone, a line for each.
 fn stage_words(session: &Session) -> String {
     let line = |(name, size)| {
-        let items = Sight::of(session, session.playhead()).items(Frame { size, has_power: true });
+        let items =
+            RingData::of(session, session.playhead()).items(Frame { size, has_power: true });
         format!("{name}: {}\n", items.iter().filter_map(|item| item.shape.text()).join(" | "))
     };
     [("laptop", Size::new(838.0, 540.0)), ("phone", Size::new(390.0, 320.0))].map(line).concat()
@@ -69,7 +70,7 @@ fn the_button_alone_tells_the_story_in_at_most_36_presses_and_six_minutes() {
             (session, seconds) = (session.reduce(Clock::Tick(20.0)), seconds + 0.02);
         }
         let (next, insight) = (session.suggestion().expect("a step"), assert_true(&session));
-        let caption = Sight::of(&session, session.playhead()).caption(session.caption());
+        let caption = RingData::of(&session, session.playhead()).caption(session.caption());
         let caption = caption.unwrap_or_default();
         assert!(!insight.text.is_empty() && !insight.text.contains(&caption), "{insight:?}");
         let Insight { heading, text, verdict, .. } = insight;
@@ -79,7 +80,7 @@ fn the_button_alone_tells_the_story_in_at_most_36_presses_and_six_minutes() {
         snapshot += &(stage_words(&session) + &stop);
         told += &stop;
         chapters.push(next.chapter);
-        if next.step == Step::End {
+        if next.step == TourStep::End {
             break;
         }
         assert!(chapters.len() <= 36, "{told}");
@@ -101,7 +102,7 @@ fn the_button_alone_tells_the_story_in_at_most_36_presses_and_six_minutes() {
 #[test]
 fn the_same_race_is_stale_with_small_quorums_only() {
     let (mut session, mut stale) = (enter(Chapter::Quorums), Vec::new());
-    while session.suggestion().expect("a step").step != Step::TimeOut {
+    while session.suggestion().expect("a step").step != TourStep::TimeOut {
         session = after(&session, Touring::Next);
         let view = view(&session);
         let Some((_, get)) = view.requests.last_of(ClientId(2)) else { continue };
@@ -120,7 +121,7 @@ fn chapters_end_after_a_detour() {
         for detour in [
             line("crash n1"),
             Action::in_turn(Preset::Partition),
-            Action::InTurn(Input::Tokens(4)),
+            Action::InTurn(UserInput::Tokens(4)),
             Action::Playback(Playback::Seek(Moment::at(Time(5_000_000)))),
             Action::in_turn(Preset::RemoveNode(NodeId(2))),
         ] {
@@ -135,9 +136,9 @@ fn chapters_end_after_a_detour() {
 fn more_tokens_in_free_play_are_compared_with_one_hashed_token() {
     let even = after(
         &Session::default().reduce(Select::Mode(Mode::Keys)),
-        Action::InTurn(Input::AddKeys(48)),
+        Action::InTurn(UserInput::AddKeys(48)),
     );
-    let more = after(&even, Action::InTurn(Input::Tokens(8)));
+    let more = after(&even, Action::InTurn(UserInput::Tokens(8)));
     assert!(
         caption(&more).ends_with("3–30% with one hashed token each. The start was spaced by hand."),
         "{}",
@@ -145,12 +146,16 @@ fn more_tokens_in_free_play_are_compared_with_one_hashed_token() {
     );
     assert_eq!(view(&more).minted.len(), 48);
     assert_eq!(share_range(&view(&more.reduce(Action::Undo)).ring), [20, 20]);
-    assert_eq!(share_range(&view(&after(&even, Action::InTurn(Input::Tokens(1)))).ring), [3, 30]);
+    assert_eq!(
+        share_range(&view(&after(&even, Action::InTurn(UserInput::Tokens(1)))).ring),
+        [3, 30]
+    );
 }
 
 #[test]
 fn twice_the_weight_gives_a_node_about_twice_the_share() {
-    let session = after(&enter(Chapter::Scaling).at_result(), Action::InTurn(Input::Tokens(128)));
+    let session =
+        after(&enter(Chapter::Scaling).at_result(), Action::InTurn(UserInput::Tokens(128)));
     let view = view(&after(&session, Action::in_turn(Preset::Weight(NodeId(2), 2))));
     let own = f64::from(share(&view.ring, NodeId(2)));
     assert!((1.7..2.3).contains(&(own / ((100.0 - own) / 4.0))), "{own}");

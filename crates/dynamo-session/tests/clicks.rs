@@ -7,7 +7,7 @@ use dynamo_session::commands::offers::{
 };
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::trace::shared::SharedRun;
-use dynamo_sim::chance::Seed;
+use dynamo_sim::randomness::Seed;
 use dynamo_sim::script::COMMANDS;
 use dynamo_sim::trace::Refused;
 use dynamo_sim::{Command, Moment, Run, Time, TraceEvent, View};

@@ -8,7 +8,7 @@ use dynamo_session::selection::{Mode, why};
 use dynamo_session::session::{Action, Branching, Clock, Explain, Playback, Select, Session};
 use dynamo_session::shown::health::Report;
 use dynamo_session::shown::pair::{Cache, beside};
-use dynamo_session::shown::sight::Sight;
+use dynamo_session::shown::ring_data::RingData;
 use dynamo_session::trace::order::Way;
 use dynamo_session::{address, files};
 use dynamo_sim::trace::EventId;
@@ -81,7 +81,7 @@ fn the_explained_variant_is_drawn_played_and_linked_in_its_place() {
     let start = plain_run();
     let asking = explaining_variant(&start);
     let variant = &asking.document.comparison.as_ref().expect("two runs").run;
-    assert!(Sight::of(&asking, asking.playhead()).run.is_same_run(variant));
+    assert!(RingData::of(&asking, asking.playhead()).run.is_same_run(variant));
     assert!(why::open(asking.pictured_run(), &asking.selection).is_some());
 
     let view = variant.get().view_at(asking.playhead());

@@ -1,7 +1,7 @@
 //! The tour, the lessons and the drills as one course: what comes next, and what a step shows.
 
 use dynamo_core::NodeId;
-use dynamo_lessons::practice::Kind;
+use dynamo_lessons::practice::ProblemKind;
 use dynamo_scene::layout::Size;
 use dynamo_session::address::practice_link;
 use dynamo_session::course::drill;
@@ -12,7 +12,7 @@ use dynamo_session::course::study::Reader;
 use dynamo_session::course::task::Practice;
 use dynamo_session::selection::step_view::StepView;
 use dynamo_session::session::{Action, Session, Touring};
-use dynamo_session::shown::sight::{Frame, Sight};
+use dynamo_session::shown::ring_data::{Frame, RingData};
 use dynamo_session::shown::{Shown, cover};
 use dynamo_session::tour::chapter::Chapter;
 
@@ -70,7 +70,7 @@ fn every_chapter_and_every_kind_of_problem_has_a_topic() {
     let names: Vec<&str> = lessons.iter().map(|entry| entry.name.as_str()).collect();
     assert!(Chapter::all().all(|chapter| names.contains(&chapter.first_lesson())));
     let set = drill::of(&names).expect("problems");
-    assert!(Kind::ALL.iter().all(|kind| set.count(*kind) > 0));
+    assert!(ProblemKind::ALL.iter().all(|kind| set.count(*kind) > 0));
     assert_eq!(drill::of(&["gossip"]), None);
 }
 
@@ -141,7 +141,7 @@ fn what_a_step_points_at_is_drawn() {
         let session = played(name, step);
         for size in [Size::new(970.0, 480.0), Size::new(390.0, 310.0)] {
             let items =
-                Sight::of(&session, session.playhead()).items(Frame { size, has_power: false });
+                RingData::of(&session, session.playhead()).items(Frame { size, has_power: false });
             let item = items.iter().find(|item| item.id == id);
             // The page hides its skip links by that class.
             assert!(
@@ -213,7 +213,10 @@ fn each_topic_has_a_picture_from_before_a_prediction() {
 fn the_hash_of_a_key_yields_to_an_arrow_through_the_centre() {
     let has_hash = |session: Session| {
         let frame = Frame { size: Size::new(910.0, 420.0), has_power: false };
-        Sight::of(&session, session.playhead()).items(frame).iter().any(|item| item.id == "centre")
+        RingData::of(&session, session.playhead())
+            .items(frame)
+            .iter()
+            .any(|item| item.id == "centre")
     };
     assert!(!has_hash(at("a-node-leaves", 3)) && has_hash(played("a-node-leaves", 3)));
 }

@@ -2,7 +2,7 @@
 
 use dynamo_core::NodeId;
 use dynamo_session::address::options::with_options;
-use dynamo_session::course::outline::Role;
+use dynamo_session::course::outline::StepRole;
 use dynamo_session::host::figure::{self, ScriptError};
 use dynamo_session::host::queue::{Next, Queue};
 use dynamo_session::host::{Reported, act};
@@ -250,7 +250,7 @@ fn the_poster_is_only_a_picture() {
 fn nothing_with_a_question_shows_its_poster_and_no_lesson_its_end() {
     let plain = embedded(&address(HANDOFF, ""));
     let asking =
-        plain.with_outline(&|outline| outline.items[1].question.role = Role::Predict, false);
+        plain.with_outline(&|outline| outline.items[1].question.role = StepRole::Predict, false);
     for hash in
         [LESSON, "#chapter=repair", "#practice=quorum:1&seed=1", &address(&script(&asking), "")]
     {

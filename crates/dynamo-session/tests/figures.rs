@@ -8,11 +8,11 @@ use dynamo_analysis::pick::Pick;
 use dynamo_core::{Duration, Fact, Key};
 use dynamo_explain::phrases::Names;
 use dynamo_explain::source::Source;
-use dynamo_scene::ladder::{Context, Events, Page, Scope};
 use dynamo_scene::search::Search;
+use dynamo_scene::sequence_diagram::{Context, Events, Page, Scope};
 use dynamo_scene::shape::Shape;
 use dynamo_scene::svg::Picture;
-use dynamo_session::session::{Action, Input, Navigate, Session};
+use dynamo_session::session::{Action, Navigate, Session, UserInput};
 use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::trace::EventId;
 use dynamo_sim::{Moment, Script, Time, TraceEvent};
@@ -130,7 +130,7 @@ fn any_past_message_can_be_dropped_or_delayed_and_undo_returns() {
             fates.next().unwrap()
         };
         for delay in [None, Some(Duration::millis(50))] {
-            let after = before.reduce(Action::Now(Input::WhatIf(id, delay)));
+            let after = before.reduce(Action::Now(UserInput::WhatIf(id, delay)));
             assert_eq!(fate(&after), fate(&before).zip(delay).map(|(at, by)| at + by), "{name}");
             if fate(&before).is_none() {
                 continue;

@@ -1,10 +1,10 @@
 //! What is graded, what help costs, and that a stored grade never falls.
 
-use dynamo_lessons::practice::Set;
+use dynamo_lessons::practice::PracticeSet;
 use dynamo_session::course::results::Results;
 use dynamo_session::course::study::{Reader, Study};
-use dynamo_session::course::task::{Practice, Task};
-use dynamo_session::session::{Action, Input, Navigate, Playback, Session};
+use dynamo_session::course::task::{GradedTask, Practice};
+use dynamo_session::session::{Action, Navigate, Playback, Session, UserInput};
 use dynamo_sim::{Moment, Time};
 
 const LESSON: &str = "the-hint-that-comes-home";
@@ -31,7 +31,7 @@ fn percent(session: &Session, study: &Study) -> u32 {
 fn solved(session: &Session) -> Session {
     let commands = ["crash n3", "crash n4", "c1 put basket tea via n1"];
     let act = |session: Session, it: &&str| {
-        session.reduce(Action::Now(Input::Verbatim(it.parse().expect(it))))
+        session.reduce(Action::Now(UserInput::Verbatim(it.parse().expect(it))))
     };
     let session = commands.iter().fold(session.clone(), act);
     let session = session.paused_at(Moment::at(Time(20_000_000)));
@@ -46,7 +46,7 @@ fn a_prediction_neither_earns_nor_costs() {
         let session = read(&opened(&study, 2), [Reader::Predicts(vec![option])]);
         assert_eq!(percent(&session, &study), 0);
         let session = solved(&read(&session, [Reader::Turns(EXERCISE)]));
-        let answer = Reader::Answers(Task::of_question(0), "b,d".into());
+        let answer = Reader::Answers(GradedTask::of_question(0), "b,d".into());
         assert_eq!(percent(&read(&session, [answer]), &study), 100);
     }
 }
@@ -62,7 +62,7 @@ fn hints_and_a_shown_solution_count_after_undo_and_after_leaving_the_step() {
         (vec![Reader::GivesUp], 0),
     ] {
         let crashed =
-            start.reduce(Action::Now(Input::Verbatim("crash n1".parse().expect("a command"))));
+            start.reduce(Action::Now(UserInput::Verbatim("crash n1".parse().expect("a command"))));
         let session = read(&crashed, help).reduce(Action::Undo);
         let session = read(&session, [Reader::Turns(0), Reader::Turns(EXERCISE)]);
         assert_eq!(percent(&solved(&session), &study), expected);
@@ -75,7 +75,8 @@ fn hints_and_a_shown_solution_count_after_undo_and_after_leaving_the_step() {
 fn a_question_needs_all_right_options_at_the_first_attempt() {
     let study = named(LESSON);
     for (first, expected) in [("b,d", 50), ("b", 0), ("d", 0), ("a,b,d", 0), ("a,b,c,d", 0)] {
-        let answers = [first, "b,d"].map(|it| Reader::Answers(Task::of_question(0), it.into()));
+        let answers =
+            [first, "b,d"].map(|it| Reader::Answers(GradedTask::of_question(0), it.into()));
         assert_eq!(percent(&read(&opened(&study, 5), answers), &study), expected, "{first}");
     }
 }
@@ -98,7 +99,7 @@ fn a_grade_that_counted_predictions_is_kept_and_can_be_improved() {
         if right == "3" {
             let session = read(&session, [Reader::Turns(EXERCISE)]);
             assert_eq!(percent(&read(&session, [Reader::GivesUp]), &study), 50);
-            let answer = Reader::Answers(Task::of_question(0), "b,d".into());
+            let answer = Reader::Answers(GradedTask::of_question(0), "b,d".into());
             assert_eq!(percent(&read(&solved(&session), [answer]), &study), 100);
         }
     }
@@ -106,7 +107,7 @@ fn a_grade_that_counted_predictions_is_kept_and_can_be_improved() {
 
 #[test]
 fn a_problem_has_no_run_until_it_is_answered() {
-    let study = Study::of_practice(Practice::new(Set::default(), 7, None));
+    let study = Study::of_practice(Practice::new(PracticeSet::default(), 7, None));
     let is_empty = |it: &Session| it.document.run.get().script().lines.is_empty();
     let mut session = opened(&study, 0);
     for (step, task) in study.tasks.iter().enumerate() {
@@ -130,7 +131,7 @@ fn a_lesson_is_complete_only_when_its_question_is_answered() {
     let study = named(LESSON);
     let read_through = read(&solved(&opened(&study, EXERCISE)), [Reader::Turns(EXERCISE + 1)]);
     assert!(!read_through.results(&study).is_complete(&study));
-    let answered = read(&read_through, [Reader::Answers(Task::of_question(0), "a".into())]);
+    let answered = read(&read_through, [Reader::Answers(GradedTask::of_question(0), "a".into())]);
     assert!(answered.results(&study).is_complete(&study));
 }
 

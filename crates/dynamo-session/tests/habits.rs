@@ -9,7 +9,7 @@ use dynamo_session::commands::proposal;
 use dynamo_session::course::study::{Reader, Study};
 use dynamo_session::session::{Action, Navigate, Playback, Session, Touring};
 use dynamo_session::tour::chapter::Chapter;
-use dynamo_session::tour::famous::RUNS;
+use dynamo_session::tour::examples::RUNS;
 use dynamo_sim::{Moment, Run, Script, Setup};
 
 use crate::integration::driver::{after, submitted, view};
@@ -108,7 +108,10 @@ fn with_traffic(setup: Setup) -> Run {
 }
 
 fn fallbacks(run: &Run) -> usize {
-    run.trace().iter().filter(|it| matches!(noted(it.1), Some((_, Fact::StandsIn { .. })))).count()
+    run.trace()
+        .iter()
+        .filter(|it| matches!(noted(it.1), Some((_, Fact::FallbackChosen { .. }))))
+        .count()
 }
 
 #[test]
@@ -132,7 +135,8 @@ fn a_hint_for_a_running_node_says_that_it_is_slow() {
     let captions = |fault: &str| {
         let session = run_of(&[fault, "c1 put basket milk via n1"]);
         let run = session.document.run.get();
-        let is_told = |fact: &Fact| matches!(fact, Fact::StandsIn { .. } | Fact::HintKept { .. });
+        let is_told =
+            |fact: &Fact| matches!(fact, Fact::FallbackChosen { .. } | Fact::HintKept { .. });
         let told = run.trace().iter().filter(|it| noted(it.1).is_some_and(|it| is_told(it.1)));
         told.filter_map(|(id, it)| {
             Some(session.document.run.caption(&run.view_at(it.moment), Some(id))?.text)

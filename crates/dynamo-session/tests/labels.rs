@@ -3,8 +3,8 @@
 use dynamo_explain::phrases::Names;
 use dynamo_session::course::predicted::Predicted;
 use dynamo_session::session::{Action, Navigate, Session};
-use dynamo_session::shown::sight::{Frame, Sight};
-use dynamo_session::tour::famous;
+use dynamo_session::shown::ring_data::{Frame, RingData};
+use dynamo_session::tour::examples;
 use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::{Moment, transcript};
 
@@ -13,7 +13,7 @@ use super::driver::{after_all, asked, key, opened};
 const TWO: &str = "put basket v1\nput basket v2\n";
 
 fn figure_3() -> &'static str {
-    famous::RUNS.iter().find(|example| example.name == "figure-3").unwrap().script()
+    examples::RUNS.iter().find(|example| example.name == "figure-3").unwrap().script()
 }
 
 fn at_end(session: &Session) -> Session {
@@ -37,7 +37,7 @@ fn figure_3_never_has_a_letter_or_a_label_twice() {
         &figure_3().lines().filter(|line| !line.starts_with('#')).collect::<Vec<_>>().join("\n"),
     );
     for moment in &bare.document.run.index().told {
-        let sight = Sight::of(&bare, *moment);
+        let sight = RingData::of(&bare, *moment);
         let items = sight.items(Frame::default());
         let mut texts: Vec<String> = items.iter().filter_map(|item| item.title.clone()).collect();
         texts.extend(sight.caption(None));

@@ -12,7 +12,7 @@ use dynamo_lessons::Act;
 use dynamo_session::course::study::Study;
 use dynamo_session::session::{Navigate, Session};
 use dynamo_session::shown::health::counts;
-use dynamo_session::tour::famous::{Famous, MERKLE_REPAIR, RUNS, SLOPPY_AGAINST_STRICT};
+use dynamo_session::tour::examples::{Example, MERKLE_REPAIR, RUNS, SLOPPY_AGAINST_STRICT};
 use dynamo_sim::trace::{Access, EventId, Record};
 use dynamo_sim::{Moment, Run, Setup, TraceEvent};
 use itertools::Itertools;
@@ -166,12 +166,12 @@ impl Period {
     }
 }
 
-fn examples() -> impl Iterator<Item = Famous> {
-    let variations = |it: Famous| it.alternatives().into_iter().map(|it| it.1);
+fn examples() -> impl Iterator<Item = Example> {
+    let variations = |it: Example| it.alternatives().into_iter().map(|it| it.1);
     RUNS.into_iter().flat_map(move |it| [it].into_iter().chain(variations(it)))
 }
 
-fn whole(example: Famous) -> (Run, Period) {
+fn whole(example: Example) -> (Run, Period) {
     let run = Run::new(example.script().parse().expect("a script"));
     let period = Period::of(&run, Moment::default(), Moment::end_of(run.script().horizon()));
     (run, period)
@@ -216,7 +216,7 @@ fn the_merkle_example_descends_and_saves_most_of_the_data() {
         .find_map(|(_, it)| match it.event {
             TraceEvent::Noted {
                 node,
-                fact: Fact::ExchangeEnded { with, keys: 1, hashes, bytes, .. },
+                fact: Fact::AntiEntropyEnded { with, keys: 1, hashes, bytes, .. },
             } => Some((node, with, hashes, bytes as usize)),
             _ => None,
         })

@@ -9,7 +9,7 @@ use dynamo_session::commands::merkle::MerkleStep;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::selection::Mode;
 use dynamo_session::selection::topic::Topic;
-use dynamo_session::session::{Action, Input, Navigate, Playback, Select, Session};
+use dynamo_session::session::{Action, Navigate, Playback, Select, Session, UserInput};
 use itertools::Itertools;
 
 use super::driver::shapes::Picture;
@@ -26,7 +26,7 @@ const PLAYED: [&[&str]; 7] = [
     &["c1 put basket milk", "crash n1"],
 ];
 
-fn press(session: &Session, input: impl Into<Input>) -> Session {
+fn press(session: &Session, input: impl Into<UserInput>) -> Session {
     session.reduce(Action::in_turn(input)).at_result()
 }
 
@@ -155,7 +155,7 @@ fn gossip_shows_the_end_of_a_suspicion_only_to_whoever_watched_it() {
 fn a_join_that_moves_many_keys_rests_on_its_news() {
     let mut session = played(&[], Topic::Merkle);
     for step in [MerkleStep::AddKeys, MerkleStep::MissWrite, MerkleStep::Compare] {
-        session = press(&session, Input::Merkle(step));
+        session = press(&session, UserInput::Merkle(step));
     }
     for topic in [Topic::AllKeys, Topic::Gossip] {
         session = press(&session.reduce(Select::Topic(topic)), Preset::AddNode);

@@ -10,7 +10,7 @@ use dynamo_scene::layout::Size;
 use dynamo_scene::shape::{Item, Shape};
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::document::player::Speed;
-use dynamo_session::session::{Action, Clock, Input, Playback, Session, Touring};
+use dynamo_session::session::{Action, Clock, Playback, Session, Touring, UserInput};
 use dynamo_session::tour::chapter::Chapter;
 use dynamo_session::trace::order::Way;
 use itertools::Itertools;
@@ -19,7 +19,7 @@ use crate::integration::driver::recording::{Recording, TICK, shapes};
 use crate::integration::driver::{after, aimed, caption, command, opened, view};
 
 const PUT: &str = "c1 put basket tea via n1";
-const CONFLICT: Action = Action::InTurn(Input::Preset(Preset::Conflict));
+const CONFLICT: Action = Action::InTurn(UserInput::Preset(Preset::Conflict));
 
 fn sizes() -> [Size; 2] {
     [Size::new(700.0, 420.0), Size::new(374.0, 300.0)]

@@ -6,8 +6,8 @@ use dynamo_explain::steps::{Caption, Cue};
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::document::player::Speed;
 use dynamo_session::session::{Action, Clock, Navigate, Playback, Session};
-use dynamo_session::shown::sight::Sight;
-use dynamo_session::tour::famous::RUNS;
+use dynamo_session::shown::ring_data::RingData;
+use dynamo_session::tour::examples::RUNS;
 use dynamo_session::trace::order::Way;
 use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::script::SETTINGS;
@@ -56,7 +56,7 @@ pub fn watch(mut session: Session) -> Viewing {
     let before = line(&session.document.run, &view(&session), None).map(|it| it.id);
     let is_resumed = session.player.is_playing() && session.caption().is_none();
     let (mut shown, mut read_at) = (before.filter(|_| is_resumed), 0.0);
-    let state = Sight::of(&session, session.playhead()).caption(None).filter(|_| is_resumed);
+    let state = RingData::of(&session, session.playhead()).caption(None).filter(|_| is_resumed);
     loop {
         let held = session.caption();
         let next = match session.player.fixed_caption() {

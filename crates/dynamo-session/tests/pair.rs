@@ -3,8 +3,8 @@
 
 use dynamo_core::NodeId;
 use dynamo_session::document::Comparison;
-use dynamo_session::session::{Action, Branching, Clock, Input, Navigate, Playback, Session};
-use dynamo_session::tour::famous;
+use dynamo_session::session::{Action, Branching, Clock, Navigate, Playback, Session, UserInput};
+use dynamo_session::tour::examples;
 use dynamo_session::trace::order::Way;
 use dynamo_sim::history::{Place, Saved};
 use dynamo_sim::trace::Condition;
@@ -13,7 +13,7 @@ use dynamo_sim::{Command, Moment, Time, TraceEvent};
 use crate::integration::driver::script;
 
 fn page() -> Session {
-    let saved: Saved = famous::RUNS[1].script().parse().expect("a script");
+    let saved: Saved = examples::RUNS[1].script().parse().expect("a script");
     Session::default().begun_by(Navigate::Open(Box::new(saved)))
 }
 
@@ -22,7 +22,7 @@ fn at(micros: u64) -> Action {
 }
 
 fn crash(node: u16) -> Action {
-    Action::Now(Input::Verbatim(Command::Crash(NodeId(node))))
+    Action::Now(UserInput::Verbatim(Command::Crash(NodeId(node))))
 }
 
 fn comparison(session: &Session) -> &Comparison {

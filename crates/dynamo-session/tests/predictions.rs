@@ -5,7 +5,7 @@ use dynamo_scene::layout::Size;
 use dynamo_scene::shape::Item;
 use dynamo_session::selection::Mode;
 use dynamo_session::session::{Action, Navigate, Playback, Session, Touring};
-use dynamo_session::shown::sight::{Frame, Sight};
+use dynamo_session::shown::ring_data::{Frame, RingData};
 use dynamo_session::tour::chapter::Chapter;
 use dynamo_session::tour::prediction::Prediction;
 use dynamo_session::trace::order::Way;
@@ -123,7 +123,8 @@ fn a_verdict_belongs_to_its_result_only() {
 }
 
 fn items(session: &Session, size: Size) -> Vec<Item> {
-    let sight = Sight { marked: session.marked_nodes(), ..Sight::of(session, session.playhead()) };
+    let sight =
+        RingData { marked: session.marked_nodes(), ..RingData::of(session, session.playhead()) };
     sight.items(Frame { size, has_power: true })
 }
 

@@ -6,8 +6,8 @@ use dynamo_session::commands::forms::{OperationForm, Verb};
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::commands::proposal;
 use dynamo_session::course::study::Study;
-use dynamo_session::session::{Action, Input, Navigate, Session};
-use dynamo_sim::chance::{Chance, Seed};
+use dynamo_session::session::{Action, Navigate, Session, UserInput};
+use dynamo_sim::randomness::{RandomBits, Seed};
 use dynamo_sim::script::Setting;
 use dynamo_sim::{Command, Moment};
 
@@ -41,14 +41,14 @@ fn buttons(session: &Session) -> Vec<Action> {
 }
 
 /// The presses of a random sequence, if they solve the exercise by the end of the run.
-fn solving(start: &Session, mut chance: Chance) -> Option<Vec<String>> {
+fn solving(start: &Session, mut chance: RandomBits) -> Option<Vec<String>> {
     let (mut session, mut pressed) = (start.clone(), Vec::new());
     for _ in 0..LENGTH {
         chance = chance.next();
         let mut buttons = buttons(&session);
         let action = buttons.swap_remove(chance.below(buttons.len() as u64) as usize);
         pressed.push(match &action {
-            Action::InTurn(Input::Command(command)) => command.to_string(),
+            Action::InTurn(UserInput::Command(command)) => command.to_string(),
             other => format!("{other:?}"),
         });
         session = Session::at_result(&session.reduce(action));

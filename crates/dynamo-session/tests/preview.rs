@@ -5,7 +5,7 @@ use dynamo_samples::sample;
 use dynamo_session::course::lecture::Presenter;
 use dynamo_session::course::progress::lessons;
 use dynamo_session::course::study::{Reader, Study};
-use dynamo_session::course::task::Task;
+use dynamo_session::course::task::GradedTask;
 use dynamo_session::files::opening;
 use dynamo_session::session::{Action, Playback, Presenting, Session};
 use dynamo_session::trace::order::Way;
@@ -102,7 +102,7 @@ fn questions_and_problems_take_no_answer() {
     let quiz = "# Quiz\n\n```dynamo\ndynamo 1\nsetup nodes=5\n```\n\n## Read\n\nText.\n\n\
         ## Questions\n\n- Is it?\n  - [x] Yes\n    - Because.\n  - [ ] No\n";
     for (whole, task) in
-        [(from_file(quiz), Task::of_question(0)), (followed("#practice=clocks:2&seed=7"), 1)]
+        [(from_file(quiz), GradedTask::of_question(0)), (followed("#practice=clocks:2&seed=7"), 1)]
     {
         let end = turned_to_end(&whole.previewed());
         assert!(quoted(&end).contains("It takes no answers, because") && end.is_text_only());

@@ -2,14 +2,14 @@
 #![cfg(not(target_arch = "wasm32"))]
 
 use dynamo_analysis::pick::Pick;
-use dynamo_analysis::replicas::{Status, statuses};
+use dynamo_analysis::replicas::{ReplicaStatus, statuses};
 use dynamo_core::{Key, NodeId};
 use dynamo_scene::layout::Size;
 use dynamo_scene::stage::{GET_THROUGH, RELEASE};
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::selection::Mode;
-use dynamo_session::session::{Action, Clock, Input, Playback, Select, Session};
-use dynamo_session::shown::sight::{Frame, Sight};
+use dynamo_session::session::{Action, Clock, Playback, Select, Session, UserInput};
+use dynamo_session::shown::ring_data::{Frame, RingData};
 use dynamo_session::status::Concern;
 use dynamo_session::trace::hold;
 use dynamo_session::trace::order::Way;
@@ -44,7 +44,7 @@ fn basket() -> Key {
     Key::new("basket").expect("a key")
 }
 
-fn status(session: &Session, node: u16) -> Status {
+fn status(session: &Session, node: u16) -> ReplicaStatus {
     statuses(&view(session), &basket())
         .iter()
         .find(|it| it.node == NodeId(node))
@@ -101,7 +101,7 @@ fn a_client_waits_for_its_response_and_a_compound_action_for_the_result() {
     assert!(playing.playhead() < stop.response);
     let own = last_command_at(&playing.reduce(aimed("c1 get basket")));
     assert!(stop.response < own && own.time.0 <= stop.response.time.0 + 1_000, "{own}");
-    for action in [Action::now(Preset::Conflict), Action::Now(Input::AddKeys(1))] {
+    for action in [Action::now(Preset::Conflict), Action::Now(UserInput::AddKeys(1))] {
         assert!(last_command_at(&playing.reduce(action)) >= stop.end);
     }
 }
@@ -121,23 +121,23 @@ fn a_held_write_makes_a_stale_read_until_it_is_released() {
     // The message is selected in flight, or by the arrow that it has left.
     for before in [mid_put(&start), start.reduce(aimed(PUT)).at_result()] {
         let id = write_to(&before, 3);
-        let held = play(before.reduce(Action::Now(Input::Hold(id))), |_| false).0;
-        assert!(view(&held).under_way.is_empty() && status(&held, 3) == Status::Stale);
+        let held = play(before.reduce(Action::Now(UserInput::Hold(id))), |_| false).0;
+        assert!(view(&held).under_way.is_empty() && status(&held, 3) == ReplicaStatus::Stale);
         let (node, get) = hold::overtaking_get(&view(&held), id).expect("an offer");
         let stale = play(held.reduce(Action::now(get)), |_| false).0;
         assert_eq!((node, &*caption(&stale)), (NodeId(3), "Stale read: c2 gets A and misses B."));
-        assert_eq!(status(&stale, 3), Status::Stale, "read repair has not hidden the race");
+        assert_eq!(status(&stale, 3), ReplicaStatus::Stale, "read repair has not hidden the race");
         assert!(view(&stale).nodes.values().all(|it| it.hints().next().is_none()));
 
         let release = Action::now(hold::release(&view(&held), id).expect("a held message"));
         for state in [&held, &stale] {
             let released = state.reduce(release.clone()).at_result();
             assert_eq!(caption(&released), "Released: B reaches n3 at last.");
-            assert_eq!(status(&released, 3), Status::Current);
+            assert_eq!(status(&released, 3), ReplicaStatus::Current);
         }
 
         let later = stale.reduce(Playback::Seek(Moment::at(Time(5_000_000))));
-        assert_eq!(status(&later, 3), Status::Current);
+        assert_eq!(status(&later, 3), ReplicaStatus::Current);
         let released = later.reduce(release).at_result();
         assert!(caption(&released).starts_with("Released, but nothing changes: n3 has"));
         assert_eq!(labels(&released).last().expect("a step"), "release write");
@@ -147,12 +147,12 @@ fn a_held_write_makes_a_stale_read_until_it_is_released() {
 #[test]
 fn a_held_message_has_its_buttons_at_any_size() {
     let put = clicked(&["set w=1", PUT]);
-    let first = put.reduce(Action::Now(Input::Hold(write_to(&put, 3)))).at_result();
-    let both = first.reduce(Action::Now(Input::Hold(write_to(&first, 2)))).at_result();
+    let first = put.reduce(Action::Now(UserInput::Hold(write_to(&put, 3)))).at_result();
+    let both = first.reduce(Action::Now(UserInput::Hold(write_to(&first, 2)))).at_result();
     for (width, height) in [(775.0, 600.0), (360.0, 340.0)] {
         let frame = Frame { size: Size::new(width, height), has_power: true };
         let stops = |session: &Session, prefix: &str| {
-            let items = Sight::of(session, session.playhead()).items(frame).into_iter();
+            let items = RingData::of(session, session.playhead()).items(frame).into_iter();
             let items = items.filter(|it| it.is_stop && it.id.starts_with(prefix));
             items.filter(|it| matches!(it.pick(), Some(Pick::Message(_)))).count()
         };
@@ -169,7 +169,7 @@ fn a_repeated_action_takes_at_most_four_seconds() {
     let down = clicked(&[PUT, "crash n2", "crash n3"]);
     let keys = Session::default()
         .reduce(Select::Mode(Mode::Keys))
-        .reduce(Action::Now(Input::AddKeys(48)))
+        .reduce(Action::Now(UserInput::AddKeys(48)))
         .at_result();
     let gossip = clicked(&[PUT]).reduce(Select::Mode(Mode::Gossip));
     let add = Action::now(Preset::AddNode);
@@ -181,7 +181,7 @@ fn a_repeated_action_takes_at_most_four_seconds() {
         (clicked(&[PUT]), add.clone()),
         (clicked(&[PUT]), Action::now(Preset::Conflict)),
         (clicked(&[PUT]), Action::now(Preset::Replicas(5))),
-        (keys.clone(), Action::Now(Input::AddKeys(48))),
+        (keys.clone(), Action::Now(UserInput::AddKeys(48))),
         (keys, add.clone()),
         (gossip, add),
     ] {
@@ -238,7 +238,7 @@ fn a_replica_that_stays_old_says_why_and_can_be_repaired() {
     assert_eq!(stale(&old).as_deref(), Some("n3 missed B. Its hint is on n4, which is down."));
     for line in ["repair n3", "c1 get basket via n3", "restart n4"] {
         let repaired = old.reduce(aimed(line));
-        assert_eq!(status(&repaired.at_result(), 3), Status::Current, "{line}");
+        assert_eq!(status(&repaired.at_result(), 3), ReplicaStatus::Current, "{line}");
     }
     let back = old.reduce(aimed("restart n4"));
     assert_eq!(stale(&back), None);

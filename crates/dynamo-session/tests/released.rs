@@ -11,7 +11,7 @@ use dynamo_session::course::results::Results;
 use dynamo_session::course::study::Study;
 use dynamo_session::merge::Merging;
 use dynamo_session::session::{Action, Navigate, Playback, Session, Touring};
-use dynamo_session::tour::famous;
+use dynamo_session::tour::examples;
 use dynamo_sim::history::Saved;
 use dynamo_sim::history::link::Link;
 use dynamo_sim::history::recorded::Recorded;
@@ -36,7 +36,7 @@ fn every_name_of_a_famous_run_leads_to_a_run_of_its_own() {
     for names in samples("famous-runs.txt") {
         let mut titles: Vec<&str> = Vec::new();
         for name in names.text.lines() {
-            let run = famous::named(name).unwrap_or_else(|| panic!("{name} is gone"));
+            let run = examples::named(name).unwrap_or_else(|| panic!("{name} is gone"));
             let Some(Action::Navigate(Navigate::OpenLink(link))) =
                 asked(&format!("#open={name}&t=400ms"))
             else {
@@ -52,7 +52,7 @@ fn every_name_of_a_famous_run_leads_to_a_run_of_its_own() {
 
 #[test]
 fn a_run_that_goes_otherwise_today_says_since_when_and_by_which_version() {
-    let saved: Saved = famous::RUNS[1].script().parse().expect("a script");
+    let saved: Saved = examples::RUNS[1].script().parse().expect("a script");
     let page = open(Action::Navigate(Navigate::Open(Box::new(saved))));
     let Link { script, recorded, .. } = page.link();
     let mut recorded = recorded.expect("marks");

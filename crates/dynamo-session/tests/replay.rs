@@ -1,9 +1,9 @@
 //! "What if?": a replay keeps the turns, names its first difference, and leaves the run alone.
 
 use dynamo_core::{ClientId, RequestId};
-use dynamo_session::commands::premise::Premise;
 use dynamo_session::commands::presets::Preset;
-use dynamo_session::session::{Action, Input, Playback, Replaying, Select, Session};
+use dynamo_session::commands::what_if::WhatIf;
+use dynamo_session::session::{Action, Playback, Replaying, Select, Session, UserInput};
 use dynamo_session::shown::replay::Comparison;
 use dynamo_session::trace::order::Way;
 use dynamo_session::trace::shared::SharedRun;
@@ -19,11 +19,11 @@ const DOG: &str = "c1 put pet dog";
 const CAT: &str = "c1 put pet cat";
 const GET: &str = "c1 get pet";
 
-fn premise(fields: &[(&'static str, &str)]) -> Premise {
-    Premise::new(fields.iter().map(|(name, value)| (*name, value.to_string())).collect())
+fn premise(fields: &[(&'static str, &str)]) -> WhatIf {
+    WhatIf::new(fields.iter().map(|(name, value)| (*name, value.to_string())).collect())
 }
 
-fn replayed(session: &Session, premise: Premise) -> Session {
+fn replayed(session: &Session, premise: WhatIf) -> Session {
     session.reduce(Replaying::Open(premise)).reduce(Replaying::Simulate)
 }
 
@@ -243,7 +243,7 @@ fn a_replay_that_cannot_be_made_says_why_and_changes_nothing() {
 fn settings_that_are_applied_together_are_undone_together() {
     let own = clicked(&[DOG]);
     let commands = ["replicas 5", "set r=3", "set w=4"].map(|line| line.parse().unwrap());
-    let applied = after(&own, Action::InTurn(Input::Settings(commands.to_vec())));
+    let applied = after(&own, Action::InTurn(UserInput::Settings(commands.to_vec())));
     assert_eq!(<(u8, u8, u8)>::from(view(&applied).quorum()), (5, 3, 4));
     assert_eq!(script(&applied.reduce(Action::Undo)), script(&own));
 }

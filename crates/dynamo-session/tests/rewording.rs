@@ -5,7 +5,7 @@ use dynamo_samples::{Sample, sample, samples};
 use dynamo_session::course::results::Results;
 use dynamo_session::session::{Action, Session};
 use dynamo_session::storage::library::Entry;
-use dynamo_session::tour::famous;
+use dynamo_session::tour::examples;
 use dynamo_sim::Script;
 
 use crate::integration::driver::{asked, opened};
@@ -43,11 +43,11 @@ fn saved_examples() -> impl Iterator<Item = Sample> {
 fn examples_keep_their_order_titles_and_commands() {
     let names = sample("43bc9ec/famous-runs.txt");
     let released: Vec<&str> = names.text.lines().collect();
-    assert_eq!(famous::RUNS.map(|example| example.name)[..released.len()], released);
+    assert_eq!(examples::RUNS.map(|example| example.name)[..released.len()], released);
 
     for saved in saved_examples() {
         let old: Script = saved.parse();
-        let example = famous::named(saved.name()).expect("an example");
+        let example = examples::named(saved.name()).expect("an example");
         let new: Script = example.script().parse().expect("a script");
         assert_eq!(new.title(), old.title());
         assert_eq!(new.without_comments(), old.without_comments());

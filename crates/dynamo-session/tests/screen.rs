@@ -11,7 +11,7 @@ use dynamo_session::address::{self, fragment};
 use dynamo_session::selection::why;
 use dynamo_session::session::{Clock, Layer, Select, Session};
 use dynamo_session::shown::replay::Comparison;
-use dynamo_session::shown::sight::Sight;
+use dynamo_session::shown::ring_data::RingData;
 
 use super::driver::{Case, Dice, asked, script};
 
@@ -55,9 +55,9 @@ fn picture(session: &Session) -> Vec<String> {
             lines.extend(sides.iter().map(|side| format!("{} {:?}", side.title, side.result)));
             sides.map(|side| side.sight).to_vec()
         }
-        None => vec![Sight::of(session, session.playhead())],
+        None => vec![RingData::of(session, session.playhead())],
     };
-    lines.extend(rings.iter().flat_map(Sight::exported).map(|item| format!("{item:?}")));
+    lines.extend(rings.iter().flat_map(RingData::exported).map(|item| format!("{item:?}")));
     lines
 }
 

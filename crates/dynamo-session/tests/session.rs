@@ -8,9 +8,9 @@ use dynamo_analysis::pick::Pick;
 use dynamo_core::{Duration, NodeId};
 use dynamo_session::course::study::Study;
 use dynamo_session::session::{
-    Action, Branching, Clock, Input, Navigate, Playback, Select, Session,
+    Action, Branching, Clock, Navigate, Playback, Select, Session, UserInput,
 };
-use dynamo_session::tour::famous;
+use dynamo_session::tour::examples;
 use dynamo_session::trace::order::Way;
 use dynamo_sim::history::link::Link;
 use dynamo_sim::history::{Place, Saved};
@@ -20,7 +20,7 @@ use crate::integration::driver::{FRAME, play};
 
 /// The page as a link to the first famous run opens it.
 fn page() -> Session {
-    let saved: Saved = famous::RUNS[1].script().parse().expect("a script");
+    let saved: Saved = examples::RUNS[1].script().parse().expect("a script");
     Session::default().begun_by(Navigate::Open(Box::new(saved)))
 }
 
@@ -39,7 +39,7 @@ fn is_up(session: &Session, node: u16) -> bool {
 #[test]
 fn a_famous_run_opens_word_for_word() {
     let page = page();
-    assert_eq!(text(&page), famous::RUNS[1].script());
+    assert_eq!(text(&page), examples::RUNS[1].script());
     assert!(is_up(&page, 1) && !is_up(&page, 3), "processes run, the dead primary is dead");
     assert!(!page.player.is_playing());
 }
@@ -48,17 +48,17 @@ fn a_famous_run_opens_word_for_word() {
 fn what_an_act_does_at_once_is_seen_while_time_stands_still() {
     let page = page()
         .reduce(at(500_000))
-        .reduce(Action::Now(Input::Verbatim(Command::Restart(NodeId(3)))));
+        .reduce(Action::Now(UserInput::Verbatim(Command::Restart(NodeId(3)))));
     assert!(is_up(&page, 3));
     assert_eq!(page.playhead().time, Time(500_000));
-    let page = page.reduce(Action::Now(Input::Verbatim(Command::Crash(NodeId(3)))));
+    let page = page.reduce(Action::Now(UserInput::Verbatim(Command::Crash(NodeId(3)))));
     assert!(!is_up(&page, 3), "and the next act comes after what the last one did");
 }
 
 #[test]
 fn a_refused_act_says_why_and_changes_nothing() {
     let before = page();
-    let after = before.clone().reduce(Action::Now(Input::Verbatim(Command::Crash(NodeId(9)))));
+    let after = before.clone().reduce(Action::Now(UserInput::Verbatim(Command::Crash(NodeId(9)))));
     assert_eq!(text(&after), text(&before));
     let notice = after.notice.clone().expect("a sentence");
     assert!(notice.is_error && notice.text.contains("there is no n9"), "{}", notice.text);
@@ -69,12 +69,12 @@ fn a_refused_act_says_why_and_changes_nothing() {
 fn undo_leads_back_to_just_before_the_act_and_no_further() {
     let page = page()
         .reduce(at(3_000_000))
-        .reduce(Action::Now(Input::Verbatim(Command::Crash(NodeId(2)))));
+        .reduce(Action::Now(UserInput::Verbatim(Command::Crash(NodeId(2)))));
     let page = page.reduce(at(7_000_000)).reduce(Action::Undo);
-    assert_eq!(text(&page), famous::RUNS[1].script());
+    assert_eq!(text(&page), examples::RUNS[1].script());
     assert_eq!(page.playhead(), Moment::at(Time(3_000_000)));
     let page = page.reduce(Action::Undo);
-    assert_eq!(text(&page), famous::RUNS[1].script());
+    assert_eq!(text(&page), examples::RUNS[1].script());
     assert!(page.notice.is_some());
 }
 
@@ -82,13 +82,14 @@ fn undo_leads_back_to_just_before_the_act_and_no_further() {
 fn an_act_in_the_past_makes_a_branch_and_the_opened_run_survives_it() {
     let opened = page();
     let hash = opened.document.run.get().trace().hash();
-    let branch =
-        opened.reduce(at(500_000)).reduce(Action::Now(Input::Verbatim(Command::Crash(NodeId(2)))));
+    let branch = opened
+        .reduce(at(500_000))
+        .reduce(Action::Now(UserInput::Verbatim(Command::Crash(NodeId(2)))));
     assert_eq!(branch.document.place, Place::Branch(0));
     assert_ne!(branch.document.run.get().trace().hash(), hash);
     assert!(text(&branch).contains("at 1s restart n3"), "later acts stay");
     let back = branch.clone().reduce(Branching::Switch(Place::Trunk));
-    assert_eq!(text(&back), famous::RUNS[1].script());
+    assert_eq!(text(&back), examples::RUNS[1].script());
     assert_eq!(back.document.run.get().trace().hash(), hash);
     assert_eq!(back.playhead().time, branch.playhead().time, "time stays where it was");
     let again = back.reduce(Branching::SwitchBy(1));
@@ -107,7 +108,7 @@ fn the_run_that_is_shown_is_always_the_script_of_its_place() {
     for (micros, node) in acts {
         page = page
             .reduce(at(micros))
-            .reduce(Action::Now(Input::Verbatim(Command::Crash(NodeId(node)))));
+            .reduce(Action::Now(UserInput::Verbatim(Command::Crash(NodeId(node)))));
         assert_eq!(
             *page.document.run.get().script(),
             page.document.tree.script(page.document.place)
@@ -121,14 +122,14 @@ fn the_run_that_is_shown_is_always_the_script_of_its_place() {
             page.document.tree.script(page.document.place)
         );
     }
-    assert_eq!(text(&page), famous::RUNS[1].script());
+    assert_eq!(text(&page), examples::RUNS[1].script());
 }
 
 #[test]
 fn what_no_longer_applies_behind_an_act_is_told_with_its_reason() {
     let page = page()
         .reduce(at(500_000))
-        .reduce(Action::Now(Input::Verbatim(Command::Restart(NodeId(3)))));
+        .reduce(Action::Now(UserInput::Verbatim(Command::Restart(NodeId(3)))));
     let notice = page.notice.clone().expect("a sentence");
     assert_eq!(
         notice.text,
@@ -160,7 +161,7 @@ fn a_run_that_is_full_says_so_where_it_stops() {
 #[test]
 fn a_new_run_grows_with_its_acts() {
     let page = page().reduce(Navigate::NewRun(Box::default())).reduce(at(1_000_000));
-    let page = page.reduce(Action::Now(Input::Verbatim(Command::Crash(NodeId(1)))));
+    let page = page.reduce(Action::Now(UserInput::Verbatim(Command::Crash(NodeId(1)))));
     assert_eq!(page.document.place, Place::Trunk);
     assert!(page.document.tree.branches().is_empty());
     assert!(page.reduce(Action::Undo).reduce(Action::Undo).document.tree.trunk().title().is_some());
@@ -168,15 +169,16 @@ fn a_new_run_grows_with_its_acts() {
 
 #[test]
 fn a_branch_is_named_and_dropped_and_undo_brings_it_back() {
-    let page =
-        page().reduce(at(500_000)).reduce(Action::Now(Input::Verbatim(Command::Crash(NodeId(2)))));
+    let page = page()
+        .reduce(at(500_000))
+        .reduce(Action::Now(UserInput::Verbatim(Command::Crash(NodeId(2)))));
     let page = page.reduce(Branching::Rename(0, "two dead".into()));
     assert_eq!(page.document.tree.branches()[0].name, "two dead");
     let refused = page.clone().reduce(Branching::Rename(0, " ".into()));
     assert!(refused.notice.as_ref().is_some_and(|notice| notice.is_error));
     let dropped = page.clone().reduce(Branching::Drop(0));
     assert_eq!(dropped.document.place, Place::Trunk);
-    assert_eq!(text(&dropped), famous::RUNS[1].script());
+    assert_eq!(text(&dropped), examples::RUNS[1].script());
     let back = dropped.reduce(Action::Undo);
     assert_eq!(back.document.tree, page.document.tree);
     assert_eq!(text(&back), text(&page));
@@ -184,8 +186,9 @@ fn a_branch_is_named_and_dropped_and_undo_brings_it_back() {
 
 #[test]
 fn a_file_holds_the_branches_and_where_somebody_looked() {
-    let page =
-        page().reduce(at(500_000)).reduce(Action::Now(Input::Verbatim(Command::Crash(NodeId(2)))));
+    let page = page()
+        .reduce(at(500_000))
+        .reduce(Action::Now(UserInput::Verbatim(Command::Crash(NodeId(2)))));
     let page = page.reduce(Select::Pick(Some(Pick::Node(NodeId(4)))));
     let saved: Saved = page.saved().to_string().parse().expect("a file");
     let opened = self::page().reduce(Navigate::Open(Box::new(saved)));
@@ -200,8 +203,9 @@ fn a_file_holds_the_branches_and_where_somebody_looked() {
 
 #[test]
 fn a_link_opens_the_same_trace_at_the_same_place() {
-    let page =
-        page().reduce(at(500_000)).reduce(Action::Now(Input::Verbatim(Command::Crash(NodeId(2)))));
+    let page = page()
+        .reduce(at(500_000))
+        .reduce(Action::Now(UserInput::Verbatim(Command::Crash(NodeId(2)))));
     let fragment = page.link().fragment().expect("a short run");
     let link = Link::read(&fragment).expect("a run").expect("a sound link");
     let opened = self::page().reduce(Navigate::OpenLink(Box::new(link.clone())));
@@ -299,13 +303,14 @@ fn behind_the_end_of_the_script_the_world_goes_on() {
 
 #[test]
 fn a_run_that_is_taken_up_again_stands_where_it_was_left() {
-    let left =
-        page().reduce(at(500_000)).reduce(Action::Now(Input::Verbatim(Command::Crash(NodeId(2)))));
+    let left = page()
+        .reduce(at(500_000))
+        .reduce(Action::Now(UserInput::Verbatim(Command::Crash(NodeId(2)))));
     let left = left.reduce(at(700_000));
     let again = page().resumed(left.saved(), true);
     assert_eq!(again.saved(), left.saved());
     let undone = again.reduce(Action::Undo);
-    assert_eq!(text(&undone), famous::RUNS[1].script(), "undo leads to what the address says");
+    assert_eq!(text(&undone), examples::RUNS[1].script(), "undo leads to what the address says");
 
     let looked = page().reduce(at(900_000));
     let again = page().resumed(looked.saved(), true);
@@ -434,7 +439,7 @@ fn what_was_done_in_an_empty_cluster_is_not_undone_by_a_reload() {
 fn forms_hear_that_undo_leads_to_another_run() {
     let own = played(Session::default().reduce(put("milk")));
     let other =
-        own.reduce(Navigate::Open(Box::new(famous::RUNS[2].script().parse().expect("a run"))));
+        own.reduce(Navigate::Open(Box::new(examples::RUNS[2].script().parse().expect("a run"))));
     let back = other.reduce(Action::Undo);
     assert!(text(&back) == text(&own) && back.document.opened != other.document.opened);
 }
@@ -443,8 +448,9 @@ fn forms_hear_that_undo_leads_to_another_run() {
 fn a_run_that_was_changed_has_a_title_of_its_own() {
     let page = page();
     assert_eq!(page.document.title().as_deref(), Some("The write that survives"));
-    let page =
-        page.reduce(at(500_000)).reduce(Action::Now(Input::Verbatim(Command::Crash(NodeId(2)))));
+    let page = page
+        .reduce(at(500_000))
+        .reduce(Action::Now(UserInput::Verbatim(Command::Crash(NodeId(2)))));
     assert_eq!(page.document.title().as_deref(), Some("The write that survives (modified)"));
     assert_eq!(page.link().script.title(), Some("The write that survives (modified)"));
 }

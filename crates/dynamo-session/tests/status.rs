@@ -12,9 +12,9 @@ use dynamo_lab::risks::Risk;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::course::study::Reader;
 use dynamo_session::selection::Mode;
-use dynamo_session::session::{Action, Clock, Input, Playback, Select, Session};
+use dynamo_session::session::{Action, Clock, Playback, Select, Session, UserInput};
 use dynamo_session::shown::watch::Watch;
-use dynamo_session::status::{Concern, Status};
+use dynamo_session::status::{ClusterStatus, Concern};
 use dynamo_sim::{Moment, Time};
 
 use crate::integration::driver::{
@@ -24,11 +24,11 @@ use crate::integration::driver::{
 use crate::integration::work::browser::show_me;
 
 const PUT: &str = "c1 put basket milk";
-const RECOVER: Action = Action::InTurn(Input::Recover);
+const RECOVER: Action = Action::InTurn(UserInput::Recover);
 const HEALTHY: &str = "All nodes are up, and replicas agree.";
 const TRAFFIC: &str = "workload clients=2 rate=50 reads=0.5 keys=20 skew=0 length=unlimited";
 
-pub fn status(session: &Session) -> Rc<Status> {
+pub fn status(session: &Session) -> Rc<ClusterStatus> {
     Watch::default().status(session, &view(session)).expect("a status")
 }
 

@@ -11,28 +11,29 @@ mod solutions;
 mod students;
 
 use dynamo_analysis::causality::Question;
-use dynamo_explain::walkthrough::{Picture, Step};
+use dynamo_explain::walkthrough::{Highlight, WhyStep};
 use dynamo_lessons::Act;
-use dynamo_session::commands::premise::choices::Choice;
 use dynamo_session::commands::presets::Preset;
+use dynamo_session::commands::what_if::choices::Choice;
 use dynamo_session::course::study::{Reader, Study};
 use dynamo_session::selection::{Mode, why};
 use dynamo_session::session::{
     Action, Clock, Explain, Navigate, Playback, Replaying, Select, Session,
 };
-use dynamo_session::shown::sight::Sight;
-use dynamo_session::tour::famous::{self, RUNS};
+use dynamo_session::shown::ring_data::RingData;
+use dynamo_session::tour::examples;
+use dynamo_session::tour::examples::RUNS;
 use dynamo_session::trace::order::Way;
-use dynamo_sim::chance::Seed;
 use dynamo_sim::history::Saved;
 use dynamo_sim::history::link::Link;
+use dynamo_sim::randomness::Seed;
 use dynamo_sim::{Run, TraceEvent};
 use itertools::Itertools;
 
 use crate::integration::driver::{after, caption, labels, opened};
 
 fn example(name: &str) -> Session {
-    opened(famous::named(name).expect(name).script())
+    opened(examples::named(name).expect(name).script())
 }
 
 /// The captions at the start and after each press, until one changes nothing.
@@ -105,7 +106,7 @@ fn a_command_in_a_pause_is_not_part_of_the_step_before_it() {
         after(&it, Action::in_turn(line.parse::<dynamo_sim::Command>().unwrap()))
     });
     let put = session.reduce(Playback::GoTo(0));
-    assert!(Sight::of(&put, put.playhead()).view.nodes.values().all(|it| it.is_up()));
+    assert!(RingData::of(&put, put.playhead()).view.nodes.values().all(|it| it.is_up()));
     assert_eq!(caption(&put), "Put succeeded: write quorum reached.");
 }
 
@@ -203,7 +204,7 @@ fn a_shown_solution_does_not_stop_in_the_middle_of_a_request() {
 }
 
 /// Opens the explanation of the last response.
-fn explained(script: &str) -> (Session, Vec<Step>, Option<Choice>) {
+fn explained(script: &str) -> (Session, Vec<WhyStep>, Option<Choice>) {
     let session = opened(&format!(
         "dynamo 1\nsetup positions=even latency=constant-4ms anti-entropy=off {script}\n"
     ));
@@ -219,7 +220,7 @@ fn explained(script: &str) -> (Session, Vec<Step>, Option<Choice>) {
     (session.reduce(Explain::Why(question.clone())), steps, session.find_replay(&question))
 }
 
-fn outlined(picture: &Picture) -> [Vec<u16>; 2] {
+fn outlined(picture: &Highlight) -> [Vec<u16>; 2] {
     [&picture.quorums.write, &picture.quorums.read].map(|it| {
         let nodes = it.iter().flat_map(|it| &it.nodes);
         nodes.map(|it| it.0).sorted().collect()
@@ -265,7 +266,7 @@ fn a_replay_is_offered_only_if_it_changes_the_result() {
 fn the_explanation_of_a_put_includes_its_hint() {
     let (session, ..) = explained("\nat 5ms crash n3\nat 10ms c1 put basket milk via n1");
     assert!(super::answers::explanation(&session, "c1.1").contains("n4 for n3 after the success"));
-    let view = Sight::of(&session, session.playhead()).view;
+    let view = RingData::of(&session, session.playhead()).view;
     assert_eq!(view.nodes.values().flat_map(|it| it.hints()).count(), 1);
 }
 

@@ -7,7 +7,7 @@ use std::fmt::Write;
 use dynamo_session::course::study::Reader;
 use dynamo_session::session::{Action, Playback, Session};
 use dynamo_session::tour::chapter::Chapter;
-use dynamo_session::tour::famous::RUNS;
+use dynamo_session::tour::examples::RUNS;
 use dynamo_session::trace::order::Way;
 use dynamo_session::trace::stops::Stop;
 use dynamo_sim::Moment;

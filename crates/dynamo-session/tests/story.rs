@@ -8,8 +8,8 @@ use dynamo_session::commands::presets::Preset;
 use dynamo_session::commands::proposal;
 use dynamo_session::session::{Action, Clock, Navigate, Playback, Session, Touring};
 use dynamo_session::tour::chapter::Chapter;
-use dynamo_session::tour::suggestion::{Mechanism, Step};
-use dynamo_sim::chance::Seed;
+use dynamo_session::tour::suggestion::{Mechanism, TourStep};
+use dynamo_sim::randomness::Seed;
 use dynamo_sim::reach::are_connected;
 use dynamo_sim::trace::Ended;
 use dynamo_sim::view::RequestView;
@@ -45,15 +45,16 @@ fn press(session: &Session) -> Session {
     // The chapters on one key also work on any cluster, as saved runs of earlier releases need.
     let step = session.suggestion().map(|it| it.step);
     match step {
-        Some(Step::Enter(Chapter::Quorums)) => {
+        Some(TourStep::Enter(Chapter::Quorums)) => {
             return session.reduce(Touring::Guide(Chapter::Conflicts));
         }
-        Some(Step::Timestamps) => return session.reduce(Touring::Guide(Chapter::Repair)),
-        Some(Step::Enter(chapter)) => return session.reduce(Touring::Guide(chapter)),
+        Some(TourStep::Timestamps) => return session.reduce(Touring::Guide(Chapter::Repair)),
+        Some(TourStep::Enter(chapter)) => return session.reduce(Touring::Guide(chapter)),
         _ => {}
     }
     let pressed = session.reduce(Touring::Predict(1));
-    let has_opened = matches!(step, Some(Step::Merge(_))) && pressed.selection.merging.is_some();
+    let has_opened =
+        matches!(step, Some(TourStep::Merge(_))) && pressed.selection.merging.is_some();
     if has_opened { pressed.reduce(Touring::Next) } else { pressed }
 }
 
@@ -138,7 +139,7 @@ fn was_too_slow(before: &Session, now: &Session) -> bool {
     let [first, end] = [before, now].map(|it| run.events_at(it.playhead()));
     let (run, mut has_stopped_waiting) = (run.get(), false);
     run.trace().iter_from(first).take(end - first).any(|(_, it)| match &it.event {
-        TraceEvent::Noted { node, fact: Fact::SeemsDown { node: slow, .. } } => {
+        TraceEvent::Noted { node, fact: Fact::Suspected { node: slow, .. } } => {
             are_connected(&view, *node, *slow)
         }
         TraceEvent::TimerFired { timer: Timer::Stragglers(_), .. } => {
@@ -175,7 +176,7 @@ fn detour(session: &Session, draw: &mut impl FnMut(u64) -> u64) -> Session {
         12 => command(&format!("pause n{node}")),
         // These steps would leave the run.
         _ if session.suggestion().is_some_and(|it| {
-            matches!(it.step, Step::Open(_) | Step::Enter(_) | Step::Timestamps)
+            matches!(it.step, TourStep::Open(_) | TourStep::Enter(_) | TourStep::Timestamps)
         }) =>
         {
             return session.clone();
@@ -193,7 +194,7 @@ fn detour(session: &Session, draw: &mut impl FnMut(u64) -> u64) -> Session {
         }
     };
     // Later commands would stay in the script, and the button only plays them again.
-    if session.suggestion().is_some_and(|it| it.step == Step::Advance) {
+    if session.suggestion().is_some_and(|it| it.step == TourStep::Advance) {
         return session.clone();
     }
     after(session, action)
@@ -215,7 +216,7 @@ fn follow(mut session: Session, seed: u64, mut detours: u32) -> BTreeSet<Mechani
             (session, detours) = (detour(&session, &mut draw), detours - 1);
         }
         let next = session.suggestion().expect("a suggestion");
-        if matches!(next.step, Step::Open(_)) {
+        if matches!(next.step, TourStep::Open(_)) {
             let view = view(&session);
             let replicas = view.primaries(&basket()).into_iter().map(|it| stored(&view, it));
             assert_eq!(replicas.flatten().sorted().dedup().count(), 1, "{}", script(&session));
@@ -262,7 +263,7 @@ fn the_put_of_the_sloppy_quorum_fails_under_a_strict_one() {
     while session.suggestion().expect("a step").mechanism != Some(Mechanism::SloppyQuorum) {
         session = after(&session, Touring::Next);
     }
-    let Step::Do(put) = session.suggestion().expect("a step").step else { panic!("a put") };
+    let TourStep::Do(put) = session.suggestion().expect("a step").step else { panic!("a put") };
     let is_stored = |session: &Session| {
         let view = view(&after(session, Action::in_turn(put[0][0].clone())));
         matches!(last_request(&view).expect("a put").ended, Some((_, Ended::Stored, _)))

@@ -1,7 +1,7 @@
 //! What the cards of the topics list.
 
 use dynamo_session::course::topics::topics;
-use dynamo_session::tour::famous::RUNS;
+use dynamo_session::tour::examples::RUNS;
 
 #[test]
 fn the_cards_have_every_example_except_six_and_next_follows_them() {

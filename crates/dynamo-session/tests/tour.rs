@@ -6,7 +6,7 @@ use dynamo_session::address::options::with_options;
 use dynamo_session::selection::Mode;
 use dynamo_session::session::{Action, Navigate, Playback, Session, Touring};
 use dynamo_session::tour::chapter::Chapter;
-use dynamo_session::tour::famous::{RUNS, SLOPPY_AGAINST_STRICT};
+use dynamo_session::tour::examples::{RUNS, SLOPPY_AGAINST_STRICT};
 use dynamo_session::trace::order::Way;
 use dynamo_sim::history::Saved;
 

@@ -6,7 +6,9 @@ mod tour;
 use dynamo_core::{ClientId, NodeId, RequestId};
 use dynamo_session::document::player::Speed;
 use dynamo_session::host::{self, Reported};
-use dynamo_session::session::{Action, Clock, Input, Merge, Navigate, Playback, Select, Session};
+use dynamo_session::session::{
+    Action, Clock, Merge, Navigate, Playback, Select, Session, UserInput,
+};
 use dynamo_session::shown::watch::Watch;
 use dynamo_session::trace::order::Way;
 use dynamo_sim::Command;
@@ -163,7 +165,7 @@ fn while_clicks_wait_the_picture_takes_turns_too() {
     let other = waiting.reduce(Action::on_ring(Command::Crash(N2)));
     assert_eq!(other.document.tree, patient(&[Put(1), Crash(N3), Crash(N2)]).document.tree);
     let message = *view(&waiting).flights.keys().next().expect("a message in flight");
-    for impossible in [Action::Now(Input::Hold(message)), command("pause n3")] {
+    for impossible in [Action::Now(UserInput::Hold(message)), command("pause n3")] {
         let dropped = waiting.reduce(impossible);
         assert_eq!((script(&dropped), dropped.playhead()), (script(&waiting), waiting.playhead()));
         assert!(dropped.notice.is_some_and(|notice| notice.is_error));

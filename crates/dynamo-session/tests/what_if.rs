@@ -2,8 +2,8 @@
 
 use dynamo_core::{RequestId, Strictness, Versioning};
 use dynamo_session::commands::forms::OperationForm;
-use dynamo_session::commands::premise::Premise;
-use dynamo_session::commands::premise::choices::{Choice, Row, menu};
+use dynamo_session::commands::what_if::WhatIf;
+use dynamo_session::commands::what_if::choices::{Choice, Row, menu};
 use dynamo_session::session::{Action, Explain, Merge, Playback, Replaying, Select, Session};
 use dynamo_session::shown::replay::Comparison;
 use dynamo_session::trace::asked;
@@ -29,7 +29,7 @@ fn id(session: &Session, request: &str) -> RequestId {
     asked::request(&session.document.run, &question(session, request)).expect("a request")
 }
 
-fn replayed(session: &Session, premise: &Premise) -> Session {
+fn replayed(session: &Session, premise: &WhatIf) -> Session {
     session.reduce(Replaying::Open(premise.clone())).reduce(Replaying::Simulate)
 }
 

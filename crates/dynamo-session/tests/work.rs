@@ -25,25 +25,25 @@ mod withholding;
 
 use browser::{Fake, Tab};
 use dynamo_session::course::loose_notes::LooseNote;
-use dynamo_session::course::outline::Role;
+use dynamo_session::course::outline::StepRole;
 use dynamo_session::course::study::Reader;
 use dynamo_session::document::activity::Activity;
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Action, Branching, Navigate, Playback, Select, Session, Touring};
-use dynamo_session::storage::library::{Scope, Status, Storage};
+use dynamo_session::storage::library::{DocumentStatus, Scope, Storage};
 use dynamo_session::storage::workspace::{Arrival, UNSTORED};
 use dynamo_session::tour::chapter::Chapter;
-use dynamo_session::tour::famous::SLOPPY_AGAINST_STRICT;
+use dynamo_session::tour::examples::SLOPPY_AGAINST_STRICT;
 use dynamo_session::trace::order::Way;
 use dynamo_sim::Setup;
-use dynamo_sim::chance::Seed;
 use dynamo_sim::history::{Place, Saved};
+use dynamo_sim::randomness::Seed;
 
 const PUT: &str = "c1 put basket milk";
 const EXAMPLE: &str = "#open=the-write-that-survives";
 
 fn titles(tab: &Tab) -> Vec<String> {
-    let stored = tab.list().into_iter().filter(|it| it.status == Status::Stored);
+    let stored = tab.list().into_iter().filter(|it| it.status == DocumentStatus::Stored);
     stored.map(|it| format!("{} {}", it.entry.title, it.entry.remark).trim().into()).collect()
 }
 
@@ -133,7 +133,7 @@ fn a_full_storage_is_reported_and_catches_up_when_there_is_room() {
     let dismiss = Action::Quiet(tab.session.notice.as_ref().unwrap().number);
     assert_eq!(tab.act(dismiss).command("crash n2").notice(), "");
     let list = tab.list();
-    assert_eq!(list[0].status, Status::Unstored);
+    assert_eq!(list[0].status, DocumentStatus::Unstored);
     tab.storage.is_full.set(false);
     let mut later = tab.delete(&list[1].id).another();
     assert_eq!(later.open(&list[0].id).session.document.tree.trunk().lines.len(), 3);
@@ -203,7 +203,7 @@ fn an_exercise_outlasts_its_step() {
     let run = &tab.command("crash n3").command(PUT).command("restart n3").session;
     let list = run.with_outline(
         &|it| {
-            it.assign(4, Role::Exercise, &run.document.run);
+            it.assign(4, StepRole::Exercise, &run.document.run);
             it.items[4].question.prompt = "Deliver it.".into();
         },
         false,

@@ -10,6 +10,6 @@ pub mod run;
 mod saved;
 
 pub use bookmark::{Bookmark, PickName};
-pub use branches::{BranchError, Place, Tree};
+pub use branches::{BranchError, BranchTree, Place};
 pub use run::{Cursor, Run};
 pub use saved::Saved;

@@ -7,7 +7,7 @@ use std::str::FromStr;
 use dynamo_core::Duration;
 use serde::{Deserialize, Serialize};
 
-use crate::chance::Chance;
+use crate::randomness::RandomBits;
 use crate::rate::{fixed, show_fixed};
 use crate::time::duration;
 
@@ -87,7 +87,7 @@ impl Model {
         }
     }
 
-    fn sample(self, chance: Chance) -> Duration {
+    fn sample(self, chance: RandomBits) -> Duration {
         let delay = match self {
             Model::Constant(delay) => return delay,
             Model::Uniform(low, high) => {
@@ -126,7 +126,7 @@ impl Latency {
     }
 
     /// A random delay.
-    pub fn sample(self, chance: Chance) -> Duration {
+    pub fn sample(self, chance: RandomBits) -> Duration {
         match self.tail {
             Some((share, tail)) if chance.aside().below(1_000_000) < share.into() => {
                 tail.sample(chance)
@@ -227,7 +227,7 @@ impl FromStr for Latency {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::chance::Seed;
+    use crate::randomness::Seed;
 
     #[test]
     fn the_lognormal_meets_its_median_and_99th_percentile() {

@@ -60,8 +60,6 @@
 // The remaining modules hold small types that these share.
 
 #[doc(hidden)]
-pub mod chance;
-#[doc(hidden)]
 pub mod english;
 #[doc(hidden)]
 pub mod latency;
@@ -79,6 +77,8 @@ mod client;
 pub mod history;
 #[doc(hidden)]
 pub mod hold;
+#[doc(hidden)]
+pub mod randomness;
 #[doc(hidden)]
 pub mod reach;
 #[doc(hidden)]

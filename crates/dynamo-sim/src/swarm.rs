@@ -21,7 +21,7 @@ use dynamo_core::knob::Knob;
 use dynamo_core::storage::EngineKind;
 use dynamo_core::{Duration, Key, NodeId};
 
-use crate::chance::Seed;
+use crate::randomness::Seed;
 use crate::rate::Rate;
 use crate::script::{Command, Script, Setting, Setup, Workload};
 use crate::time::{Moment, Time};

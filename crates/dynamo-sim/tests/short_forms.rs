@@ -1,7 +1,7 @@
 //! Scripts without a header, clients or times, and the examples in errors. ` / ` separates lines.
 
-use dynamo_sim::chance::Seed;
 use dynamo_sim::history::Saved;
+use dynamo_sim::randomness::Seed;
 use dynamo_sim::script::{COMMANDS, SETTINGS, standard_term};
 use dynamo_sim::transcript::transcript;
 use dynamo_sim::{ParseError, Run, Script};

@@ -33,7 +33,7 @@ async function counted(page) {
     "hints stored": count(facts, (it) => it === "HintKept"),
     "hints delivered": count(facts, (it) => it === "HintDelivered"),
     "read repairs": count(facts, (it) => it === "ReadRepair"),
-    "suspicions": count(facts, (it) => it === "SeemsDown"),
+    "suspicions": count(facts, (it) => it === "Suspected"),
     "messages": count(events, (it) => it.MessageSent || it.MessageCopied),
   };
 }

@@ -91,7 +91,7 @@ journey("a new machine joins, takes its ranges, and leaves again", async ({ page
   await seek(page, 26_000_000);
   await nodeMenu(page, "n6");
   await page.getByRole("button", { name: "Join the ring: n6", exact: true }).waitFor();
-  assert.equal((await facts(page, "Emptied")).length, 1, "nothing is left on n6");
+  assert.equal((await facts(page, "Decommissioned")).length, 1, "nothing is left on n6");
   const left = (await facts(page, "ChangeInEffect")).filter(({ change }) => change.Leave);
   assert.ok(left.length >= 5);
 });

@@ -49,7 +49,7 @@ journey("with the mouse: a write survives, a hint comes home, a conflict is merg
   await answer(page).getByText("n4 (hint for n3).").waitFor(LONG);
   await onRing(page, "n3: down").waitFor();
   await play.click();
-  await page.waitForFunction(() => dynamo.trace().some(({ event }) => event.Noted?.fact.HintForgotten), null, { ...LONG, polling: 100 });
+  await page.waitForFunction(() => dynamo.trace().some(({ event }) => event.Noted?.fact.HintDeleted), null, { ...LONG, polling: 100 });
   await pause.click();
   await answer(page).getByText(/Acknowledged by n1 and n2, later by n4 \(fallback\)\./).waitFor();
   assert.deepEqual([...(await replicas(page, "basket")).keys()].sort(), ["n1 own", "n2 own", "n3 own"]);
@@ -78,7 +78,7 @@ journey("with the keyboard alone: the same, from the dead node to the merge", as
   const goOn = (seen) => stepUntil(page, seen, "Shift+ArrowRight");
   await goOn(noted("HintKept"));
   assert.match(await page.locator("body > p.hidden").textContent(), /n4/, "it is said");
-  await goOn(noted("HintForgotten"));
+  await goOn(noted("HintDeleted"));
 
   for (const [client, value] of [["c2", "eggs"], ["c3", "bread"]]) {
     await choose(page, "Client", client);

@@ -23,7 +23,7 @@ journey("a first visitor writes, reads and deletes, and is told where it went", 
   await answer(page).getByText(/^Get returned a tombstone in \d+ ms:/).waitFor();
   // The mark of the deletion goes, too, once nobody needs it any more.
   await seek(page, 60_000_000);
-  const reaped = (await trace(page)).filter(({ event }) => event.Noted?.fact.TombstoneReaped);
+  const reaped = (await trace(page)).filter(({ event }) => event.Noted?.fact.TombstoneCollected);
   assert.equal(reaped.length, 3);
 });
 

@@ -31,7 +31,9 @@ journey("window.dynamo keeps its functions, the fields of their results and its 
   await eachSample("window-dynamo-fields.txt", async (path, release) => {
     const now = [];
     for (const saved of RUNS[release]) now.push(...await resultFields(page, saved));
-    assert.deepEqual(missing(lines(path), now), []);
+    // The manual says that the names of protocol events can change.
+    const promised = lines(path).filter((field) => !/^\.trace\[\]\.event\.(Client)?Noted\.fact\./.test(field));
+    assert.deepEqual(missing(promised, now), []);
   });
 
   await page.evaluate((saved) => {

@@ -135,7 +135,7 @@ journey("Merkle follows the comparison down to the differing key, and counts as 
   await openAt(page, read("../../transcripts/a-descent-finds-the-one-key-that-differs.txt").replace("dynamo 1", ""), 1_000_000);
   const panel = await view(page, "Merkle");
   await seek(page, 2_000_000);
-  const { hashes, bytes } = (await facts(page, "ExchangeEnded")).findLast((it) => it.keys > 0);
+  const { hashes, bytes } = (await facts(page, "AntiEntropyEnded")).findLast((it) => it.keys > 0);
   for (const words of ["1 branch differs", "fig ≠", `with ${hashes} hashes`, `${bytes} bytes`]) await panel.getByText(words).waitFor();
 });
 

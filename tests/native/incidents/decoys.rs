@@ -1,11 +1,11 @@
 //! The checks, "Why?" and its list of events name the faults that a result depends on, and no other.
 
-use dynamo_analysis::causality::{Question, Role, Step, explain};
+use dynamo_analysis::causality::{ChainRole, ChainStep, Question, explain};
 use dynamo_check::audit::Audit;
 use dynamo_check::cursor::CheckCursor;
 use dynamo_check::diagnosis::{Diagnosis, diagnose};
 use dynamo_check::{confirmed_findings, findings};
-use dynamo_sim::chance::Seed;
+use dynamo_sim::randomness::Seed;
 use dynamo_sim::trace::EventId;
 use dynamo_sim::{Moment, Run, TraceEvent};
 
@@ -83,7 +83,7 @@ fn commands(run: &Run, events: &[EventId]) -> Vec<String> {
     all
 }
 
-fn listed(run: &Run, steps: &[Step]) -> Vec<String> {
+fn listed(run: &Run, steps: &[ChainStep]) -> Vec<String> {
     commands(run, &steps.iter().map(|it| it.id).collect::<Vec<_>>())
 }
 
@@ -187,7 +187,7 @@ fn no_event_is_blamed_on_a_fault_without_effect() {
     let mut blamed = 0;
     for (id, _) in run.trace().iter() {
         let mut why = ask(&run, &Question::Event(id));
-        why.steps.retain(|it| it.role != Role::Outcome);
+        why.steps.retain(|it| it.role != ChainRole::Outcome);
         assert!(listed(&run, &why.steps).iter().all(|it| it == "crash n3"), "{id:?}");
         blamed += why.faults.len();
     }

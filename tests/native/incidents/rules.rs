@@ -30,7 +30,7 @@ fn a_primary_and_its_fallback_fill_one_slot() {
     ));
     // Both fallbacks now stand in for n2, and nobody for n3.
     let found = status(&run, "quorum", |event| {
-        if let TraceEvent::Noted { fact: Fact::StandsIn { missing, .. }, .. } = event {
+        if let TraceEvent::Noted { fact: Fact::FallbackChosen { missing, .. }, .. } = event {
             *missing = NodeId(2);
         }
         true
@@ -54,7 +54,7 @@ fn a_fallback_needs_a_timeout() {
     let is_timeout = |it: &TraceEvent| {
         matches!(
             it,
-            TraceEvent::TimerFired { .. } | TraceEvent::Noted { fact: Fact::SeemsDown { .. }, .. }
+            TraceEvent::TimerFired { .. } | TraceEvent::Noted { fact: Fact::Suspected { .. }, .. }
         )
     };
     assert_eq!(without(&run, "quorum", is_timeout), Status::Violated);
@@ -67,7 +67,7 @@ fn a_dead_primary_gets_a_hint_after_w_is_met() {
     ));
     let is_hint = |event: &TraceEvent| match event {
         TraceEvent::MessageSent { name, .. } => name.to == NodeId(4).into(),
-        event => matches!(event, TraceEvent::Noted { fact: Fact::StandsIn { .. }, .. }),
+        event => matches!(event, TraceEvent::Noted { fact: Fact::FallbackChosen { .. }, .. }),
     };
     assert_eq!(without(&run, "hints", is_hint), Status::Violated);
 }
@@ -81,7 +81,7 @@ fn a_dead_node_postpones_no_handoff_between_others() {
     let mut is_offered = false;
     // From the offer on, n4 only scans.
     let found = status(&run, "hints", |event| {
-        is_offered |= matches!(event, TraceEvent::Noted { fact: Fact::HintOffered { .. }, .. });
+        is_offered |= matches!(event, TraceEvent::Noted { fact: Fact::HintSent { .. }, .. });
         !is_offered || matches!(event, TraceEvent::TimerFired { .. })
     });
     assert_ok(&run, &["hints"]);
@@ -138,7 +138,7 @@ fn a_read_that_cannot_reach_r_fails_at_once_and_still_repairs() {
     assert_eq!(without(&run, "repair", is_repair), Status::Violated);
     let found = status(&run, "quorum", |event| {
         if let TraceEvent::Noted { fact, .. } = event
-            && let Fact::OutOfReach { request, answers, needed } = *fact
+            && let Fact::QuorumUnreachable { request, answers, needed } = *fact
         {
             *fact = Fact::QuorumMissed { request, answers, needed };
         }

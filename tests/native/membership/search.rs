@@ -66,10 +66,10 @@ fn the_search_uses_last_write_wins_without_reading_first() {
                         puts.extend(value.as_ref().map(|_| (started.key.clone(), started.request)));
                     }
                 },
-                TraceEvent::Noted { fact: Fact::Overruled { .. }, .. } => {
+                TraceEvent::Noted { fact: Fact::WriteDiscarded { .. }, .. } => {
                     situations.push("overruled")
                 }
-                TraceEvent::Noted { fact: Fact::TombstoneReaped { key }, .. }
+                TraceEvent::Noted { fact: Fact::TombstoneCollected { key }, .. }
                     if collected.insert(key.clone()) =>
                 {
                     old.extend(puts.iter().filter(|(of, _)| of == key).map(|(_, put)| *put));

@@ -1,6 +1,6 @@
 //! Released links keep their scripts, bookmarks and inputs.
 
-use dynamo_lab::tune::{Input, Inputs};
+use dynamo_lab::tune::{Inputs, TuneInput};
 use dynamo_samples::{sample, samples};
 use dynamo_sim::history::link::Link;
 use dynamo_sim::history::{Bookmark, PickName, Saved};
@@ -90,7 +90,7 @@ fn tune_links_keep_their_inputs() {
         for link in links.text.lines() {
             let inputs = Inputs::from_fragment(link).expect("a tune link").expect(link);
             for (name, text) in link.split('&').filter_map(|part| part.split_once('=')) {
-                let (input, ..) = Input::ALL.iter().find(|it| it.1 == name).expect(name);
+                let (input, ..) = TuneInput::ALL.iter().find(|it| it.1 == name).expect(name);
                 assert_eq!(inputs.text(*input), text, "{link}");
             }
         }

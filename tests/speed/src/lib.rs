@@ -15,8 +15,8 @@ mod toy;
 use std::fmt::{self, Write};
 
 use dynamo_core::{Duration, Node, NodeId};
-use dynamo_sim::chance::Seed;
 use dynamo_sim::latency::Model;
+use dynamo_sim::randomness::Seed;
 use dynamo_sim::script::Rate;
 use dynamo_sim::world::Actor;
 use dynamo_sim::{Setup, Time};

@@ -1,7 +1,7 @@
 //! Clients in a closed loop: each begins its next operation when the one before has ended.
 
 use dynamo_core::{ClientId, Duration, Key, NodeId, RequestId, Value, wire};
-use dynamo_sim::chance::Chance;
+use dynamo_sim::randomness::RandomBits;
 use dynamo_sim::script::{ContextChoice, OperationCommand, OperationKind};
 use dynamo_sim::trace::{EventId, Record, Recorder, Trace};
 use dynamo_sim::world::{Actor, Progress, World};
@@ -85,7 +85,7 @@ pub struct Load<A> {
     ledger: Ledger,
     keys: Vec<Key>,
     value: Option<Value>,
-    chance: Chance,
+    chance: RandomBits,
     /// How many operations each client has begun.
     begun: Vec<u32>,
     operations: u32,

@@ -11,7 +11,7 @@ use std::time::Instant;
 
 use dynamo_check::cursor::CheckCursor;
 use dynamo_lab::judge;
-use dynamo_sim::chance::Seed;
+use dynamo_sim::randomness::Seed;
 use dynamo_sim::{Command, Moment, Run, Time};
 
 /// Acts of the run: enough for 100,000 records.

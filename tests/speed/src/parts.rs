@@ -10,7 +10,7 @@ use dynamo_core::{
     ClientId, ContextToken, Duration, Endpoint, Key, Message, NodeId, NotFound, RequestId, Shared,
     Sibling, Strictness, Value,
 };
-use dynamo_sim::chance::Chance;
+use dynamo_sim::randomness::RandomBits;
 use dynamo_sim::script::{ContextChoice, OperationKind};
 use dynamo_sim::trace::{Access, Started};
 use dynamo_sim::view::Settings;
@@ -68,7 +68,7 @@ pub struct Parts {
     nodes: Vec<Node>,
     keys: Vec<Key>,
     value: Option<Value>,
-    chance: Chance,
+    chance: RandomBits,
     begun: Vec<u32>,
     operations: u32,
     version: u64,

@@ -7,10 +7,10 @@ use dynamo_core::{
     Boot, Config, ContextToken, Engine, Key, LocalTime, Message, NodeId, Operation, Slot, Store,
     Versions, wire,
 };
-use dynamo_sim::chance::Seed;
 use dynamo_sim::history::link::Link;
 use dynamo_sim::history::recorded::Recorded;
-use dynamo_sim::history::{Bookmark, PickName, Place, Saved, Tree};
+use dynamo_sim::history::{Bookmark, BranchTree, PickName, Place, Saved};
+use dynamo_sim::randomness::Seed;
 use dynamo_sim::{Moment, Run, Time, TraceEvent, swarm};
 
 /// Worlds that are played for what is sent and stored in them.
@@ -93,7 +93,7 @@ fn bookmark(seed: u64) -> Bookmark {
 /// A world with three branches: two from the trunk and one from a branch.
 pub(super) fn saved(seed: u64) -> Vec<u8> {
     let acts = swarm::script(seed.wrapping_add(1)).lines.into_iter().map(|line| line.command);
-    let mut tree = Tree::new(swarm::script(seed));
+    let mut tree = BranchTree::new(swarm::script(seed));
     let mut shown = Place::Trunk;
     for (number, command) in acts.filter(|act| act.request().is_none()).take(3).enumerate() {
         let at = Moment::at(Time(number as u64 % 2 * 1_000_000));

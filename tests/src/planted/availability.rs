@@ -45,7 +45,7 @@ impl Tamper for RejectsForwardedPuts {
         let why = Refusal::TooFewReachable { reachable: 1, needed: put.needed };
         let (request, key, outcome) = (put.request, put.key, PutOutcome::Failed(why));
         effects.send(from, Message::Taken(request));
-        effects.note(Fact::Refuses { request, why });
+        effects.note(Fact::RequestRejected { request, why });
         effects.send(from, Message::PutReply(PutReply { request, key, outcome }));
         vec![]
     }

@@ -7,7 +7,7 @@ use dynamo_scene::layout::Size;
 use dynamo_scene::svg::Picture;
 use dynamo_session::session::Session;
 use dynamo_session::shown::export::{self, SCENE, Scenes};
-use dynamo_session::shown::sight::{Frame, Magnifier, Sight};
+use dynamo_session::shown::ring_data::{Frame, Magnifier, RingData};
 
 use crate::adapters::standalone::written_out;
 use crate::platform::stage_room;
@@ -19,7 +19,7 @@ const VIEW_SCENES: usize = 5;
 const VIEW_HEIGHT: f64 = 420.0;
 
 /// Draws a view at a moment and in a size.
-pub(crate) type Draw = dyn Fn(&Sight, (f64, f64)) -> Option<Picture>;
+pub(crate) type Draw = dyn Fn(&RingData, (f64, f64)) -> Option<Picture>;
 
 /// The rest of the run, or all of it if nothing more happens. With a size it is meant to stand in
 /// for the page's own stage, so it has no captions and keeps its classes.
@@ -60,7 +60,7 @@ fn record(scenes: &mut Scenes, frame: Frame, is_stage: bool, draw: Option<&Draw>
     let mut height = 0.0;
     film.below = draw.map(|_| (Box::default(), size.height + CAPTION));
     for (scene, session) in scenes.take(MOST_SCENES).enumerate() {
-        let mut sight = Sight::of(&session, session.playhead());
+        let mut sight = RingData::of(&session, session.playhead());
         sight.is_animated = session.player.is_playing();
         sight.magnifier = Magnifier::of(&session, stage_room::get().filter(|_| !is_stage));
         sight.marked = session.marked_nodes();

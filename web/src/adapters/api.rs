@@ -6,7 +6,7 @@ use std::str::FromStr;
 use dynamo_session::host;
 use dynamo_session::session::{Branching, Clock, Navigate};
 use dynamo_session::shown::export;
-use dynamo_session::tour::famous;
+use dynamo_session::tour::examples;
 use dynamo_sim::history::{Place, Saved};
 use dynamo_sim::{Moment, ParseError, Run, Script, Time, transcript};
 use js_sys::{Array, BigInt, Error, Map, Number, Object, Reflect};
@@ -180,7 +180,7 @@ impl Dynamo {
     pub fn names(&self) -> JsValue {
         let lessons = dynamo_lessons::syllabus().into_iter().flat_map(|chapter| chapter.lessons);
         let lessons: Array = lessons.map(|lesson| JsValue::from(lesson.name)).collect();
-        let runs: Array = famous::RUNS.iter().map(|run| JsValue::from(run.name)).collect();
+        let runs: Array = examples::RUNS.iter().map(|run| JsValue::from(run.name)).collect();
         object(&[("open", runs.into()), ("lesson", lessons.into())])
     }
 

@@ -10,7 +10,7 @@ use dynamo_scene::svg;
 use dynamo_scene::svg::Picture;
 use dynamo_session::session::{Action, Session};
 use dynamo_session::shown::health::counts;
-use dynamo_session::shown::sight::{Magnifier, Sight};
+use dynamo_session::shown::ring_data::{Magnifier, RingData};
 use dynamo_session::shown::{cover, export};
 use dynamo_sim::shiviz::shiviz;
 use wasm_bindgen::prelude::*;
@@ -97,13 +97,13 @@ pub(crate) fn take_along(
 /// The stage at this moment as a file of its own, with the message diagram below if that is open.
 /// It has the colours that the page wears.
 pub(crate) fn picture(session: &Session, diagram: Option<&Picture>) -> String {
-    let mut sight = Sight::of(session, session.playhead());
+    let mut sight = RingData::of(session, session.playhead());
     sight.magnifier = Magnifier::of(session, stage_room::get());
     sight.pick = sight.pick.take().or_else(|| sight.overlapped().map(Pick::Request));
     file(&sight, diagram)
 }
 
-fn file(sight: &Sight, diagram: Option<&Picture>) -> String {
+fn file(sight: &RingData, diagram: Option<&Picture>) -> String {
     let items = sight.exported();
     let run = sight.run.get();
     let title = run.script().title().unwrap_or_default();
@@ -112,7 +112,7 @@ fn file(sight: &Sight, diagram: Option<&Picture>) -> String {
 }
 
 /// Draws a view in a size, if it is a diagram.
-pub(crate) type Diagrams = fn(Tab, &Sight, (f64, f64)) -> Option<Picture>;
+pub(crate) type Diagrams = fn(Tab, &RingData, (f64, f64)) -> Option<Picture>;
 
 /// The picture that stands for the open run or built-in lesson where its embed has not started.
 pub(crate) fn poster(session: &Session, diagrams: Diagrams) -> String {
@@ -122,7 +122,7 @@ pub(crate) fn poster(session: &Session, diagrams: Diagrams) -> String {
     }
     let has_time = is_embedded() && text_option("t").is_some();
     let session = if has_time { session.clone() } else { cover::of_session(session) };
-    let sight = Sight::of(&session, session.playhead());
+    let sight = RingData::of(&session, session.playhead());
     let diagram = session.selection.view.and_then(|view| diagrams(view, &sight, (WIDTH, 360.0)));
     pair(&session).unwrap_or_else(|| file(&sight, diagram.as_ref()))
 }
@@ -135,7 +135,7 @@ fn pair(session: &Session) -> Option<String> {
     let mut sides = String::new();
     for ((run, name), x) in runs.into_iter().zip(document.variant_names()?).zip([0.0, WIDTH]) {
         let [_, stale, failed] = counts(run, now.time);
-        let ring = svg::document(&Sight::at(run, now, &session.selection).exported(), &name, "");
+        let ring = svg::document(&RingData::at(run, now, &session.selection).exported(), &name, "");
         sides += &format!(
             "<g transform=\"translate({x} {HEAD})\">{ring}<text class=\"heading\" x=\"{}\" y=\"-16\" font-size=\"32\" \
              text-anchor=\"middle\">{name}: {failed} failed, {stale} stale</text></g>",

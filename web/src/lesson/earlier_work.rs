@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use dynamo_session::course::study::{Reader, Study};
 use dynamo_session::session::{Action, Session};
-use dynamo_session::storage::homework::{Attempt, Question};
+use dynamo_session::storage::homework::{HomeworkAttempt, ResumeQuestion};
 use dynamo_sim::english;
 
 use crate::kit::hooks::use_window_event;
@@ -18,7 +18,7 @@ const TITLE: &str = "Continue earlier work?";
 const ADVICE: &str = "This device has work on this assignment. If it is not yours, start your own. Nothing is deleted.";
 
 /// The question, unless a gallery covers its lesson.
-pub(crate) fn question(dispatch: &Dispatch, session: &Session) -> Option<Rc<Question>> {
+pub(crate) fn question(dispatch: &Dispatch, session: &Session) -> Option<Rc<ResumeQuestion>> {
     if session.selection.tool.is_some_and(|tool| tool.is_full_width()) {
         return None;
     }
@@ -27,7 +27,7 @@ pub(crate) fn question(dispatch: &Dispatch, session: &Session) -> Option<Rc<Ques
 
 /// The same, which goes when another embed of the lesson gets the answer.
 #[hook]
-pub(crate) fn use_question(session: &Session, dispatch: &Dispatch) -> Option<Rc<Question>> {
+pub(crate) fn use_question(session: &Session, dispatch: &Dispatch) -> Option<Rc<ResumeQuestion>> {
     let dispatch = dispatch.clone();
     let question = question(&dispatch, session);
     let is_asking = question.is_some();
@@ -43,7 +43,7 @@ pub(crate) fn use_question(session: &Session, dispatch: &Dispatch) -> Option<Rc<
 #[derive(PartialEq, Properties)]
 pub(crate) struct EarlierWorkProps {
     /// The lesson and its attempts.
-    pub question: Rc<Question>,
+    pub question: Rc<ResumeQuestion>,
     /// Whether there is a playground to leave for.
     #[prop_or_default]
     pub can_leave: bool,
@@ -53,7 +53,7 @@ pub(crate) struct EarlierWorkProps {
 #[component]
 pub(crate) fn EarlierWork(EarlierWorkProps { question, can_leave }: &EarlierWorkProps) -> Html {
     let dispatch = &use_dispatch();
-    let Question { study, attempts } = &**question;
+    let ResumeQuestion { study, attempts } = &**question;
     let Some((latest, earlier)) = attempts.split_first() else { return Html::default() };
     let start = answer(dispatch, None);
     let leave = dispatch.callback::<MouseEvent>(Action::Read(Reader::Leaves));
@@ -76,7 +76,7 @@ pub(crate) fn EarlierWork(EarlierWorkProps { question, can_leave }: &EarlierWork
 }
 
 /// Whose attempt it is, when it was changed, and the button that continues it.
-fn attempt_card(dispatch: &Dispatch, study: &Study, attempt: &Attempt) -> Html {
+fn attempt_card(dispatch: &Dispatch, study: &Study, attempt: &HomeworkAttempt) -> Html {
     let number = format!("Attempt {}", attempt.number.unwrap_or(1));
     let title = match &attempt.handed_in_as {
         Some(name) => format!("{number}, handed in as {name}"),
@@ -98,7 +98,7 @@ fn attempt_card(dispatch: &Dispatch, study: &Study, attempt: &Attempt) -> Html {
 }
 
 /// The click handler that continues an attempt, or else starts a new one.
-fn answer(dispatch: &Dispatch, attempt: Option<Attempt>) -> Callback<MouseEvent> {
+fn answer(dispatch: &Dispatch, attempt: Option<HomeworkAttempt>) -> Callback<MouseEvent> {
     let dispatch = dispatch.clone();
     Callback::from(move |_| {
         dispatch.change(&|workspace, session| match &attempt {

@@ -1,11 +1,11 @@
 //! What follows the last step: the review questions, the score, and where to go next.
 
-use dynamo_lessons::Question;
+use dynamo_lessons::ReviewQuestion;
 use dynamo_session::course::drill;
 use dynamo_session::course::progress::{Next, lessons};
 use dynamo_session::course::results::Results;
 use dynamo_session::course::study::{Reader, Study};
-use dynamo_session::course::task::{Task, TaskKind, letters, selected};
+use dynamo_session::course::task::{GradedKind, GradedTask, letters, selected};
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Action, Select};
 use yew::prelude::*;
@@ -30,8 +30,10 @@ pub(crate) fn ending(
 ) -> (Html, Html) {
     let (questions, has_points) = (&study.lesson.questions, credit.is_some());
     // Until then, Submit is the button that leads on.
-    let is_answered =
-        study.tasks.iter().all(|it| it.kind != TaskKind::Question || results.is_graded(it.number));
+    let is_answered = study
+        .tasks
+        .iter()
+        .all(|it| it.kind != GradedKind::Question || results.is_graded(it.number));
     // A link, a key or a replaced package can lead past a task.
     let open_step = results.open_step(study);
     let onward = match open_step.filter(|_| is_answered) {
@@ -50,8 +52,8 @@ pub(crate) fn ending(
     let generation = dispatch.workspace().homework.generation();
     let is_embed = Surface::of(&dispatch.session()).is_embed;
     let keeping = score::keeping_sentence(dispatch.workspace().homework.keeping(), is_embed);
-    let question = |(index, question): (usize, &Question)| {
-        let (task, options) = (Task::of_question(index), question.options.clone());
+    let question = |(index, question): (usize, &ReviewQuestion)| {
+        let (task, options) = (GradedTask::of_question(index), question.options.clone());
         let submitted = results.responses.get(&task).map(|it| selected(it, options.len()));
         let dispatch = dispatch.clone();
         let on_submit = move |chosen: Vec<usize>| {

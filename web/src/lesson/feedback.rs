@@ -7,7 +7,7 @@ use dynamo_session::course::study::Reader;
 use dynamo_session::session::{Action, Session};
 use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::Moment;
-use dynamo_sim::history::{Place, Tree};
+use dynamo_sim::history::{BranchTree, Place};
 
 use super::text::Text;
 use crate::kit::prelude::*;
@@ -37,7 +37,7 @@ pub(crate) fn feedback(session: &Session, dispatch: &Dispatch) -> Html {
 struct FeedbackProps {
     lesson: Rc<Lesson>,
     step: usize,
-    tree: Rc<Tree>,
+    tree: Rc<BranchTree>,
     run: SharedRun,
     /// `None` while a move plays.
     now: Option<Moment>,

@@ -10,7 +10,7 @@ use std::rc::Rc;
 use dynamo_session::address::practice_link::seed_of;
 use dynamo_session::course::results::Results;
 use dynamo_session::course::study::{Reader, Study};
-use dynamo_session::course::task::{Task, TaskKind};
+use dynamo_session::course::task::{GradedKind, GradedTask};
 use dynamo_session::session::{Action, Navigate, Session};
 use gloo_timers::callback::Interval;
 use gloo_utils::document;
@@ -185,15 +185,15 @@ fn request_state() {
 }
 
 /// A graded task in the terms of SCORM's `cmi.interactions`.
-fn interaction(task: &Task, results: &Results) -> JsValue {
+fn interaction(task: &GradedTask, results: &Results) -> JsValue {
     let response = results.responses.get(&task.number).cloned().unwrap_or_default();
     let (kind, response) = match task.kind {
-        TaskKind::Question => ("choice", response),
-        TaskKind::Problem => ("fill-in", response),
-        TaskKind::Exercise if results.wrong.contains(&task.number) => {
+        GradedKind::Question => ("choice", response),
+        GradedKind::Problem => ("fill-in", response),
+        GradedKind::Exercise if results.wrong.contains(&task.number) => {
             ("performance", "solution shown".into())
         }
-        TaskKind::Exercise => (
+        GradedKind::Exercise => (
             "performance",
             format!("solved, hints: {}", results.hints.get(&task.number).unwrap_or(&0)),
         ),
@@ -277,7 +277,8 @@ pub(crate) fn use_grading(session: &Session) -> Credit {
         send("SPLICE.sendEvent", &[("name", "step".into()), ("data", state.clone())]);
         if *is_reportable {
             *reported = score;
-            let is_new = |it: &&Task| results.is_graded(it.number) && !stored.is_graded(it.number);
+            let is_new =
+                |it: &&GradedTask| results.is_graded(it.number) && !stored.is_graded(it.number);
             let new: Array =
                 assigned.tasks.iter().filter(is_new).map(|it| interaction(it, &results)).collect();
             let fields = [

@@ -3,7 +3,7 @@
 //! Their button is in the text and never among the buttons that lead on, so that one press too many
 //! on Next costs nothing.
 
-use dynamo_lessons::Step;
+use dynamo_lessons::LessonStep;
 use dynamo_session::course::results::Results;
 use dynamo_session::course::study::{Reader, Study};
 use dynamo_session::session::Action;
@@ -18,7 +18,7 @@ use crate::state::store::Dispatch;
 /// no cost.
 pub(crate) fn offer(
     dispatch: &Dispatch,
-    step: &Step,
+    step: &LessonStep,
     study: &Study,
     results: Option<&Results>,
 ) -> Html {

@@ -2,7 +2,7 @@
 
 mod link;
 
-use dynamo_lessons::practice::Set;
+use dynamo_lessons::practice::PracticeSet;
 use dynamo_session::address::{self, practice_link};
 use dynamo_session::course::progress::Next;
 use dynamo_session::course::study::Study;
@@ -46,7 +46,7 @@ pub(crate) fn open(dispatch: &Dispatch, next: Next) -> Callback<MouseEvent> {
 }
 
 /// A link to the problems of a set. Like a lesson, a set that was left half done continues there.
-pub(crate) fn link_to_practice(dispatch: &Dispatch, set: Set) -> Link {
+pub(crate) fn link_to_practice(dispatch: &Dispatch, set: PracticeSet) -> Link {
     let dispatch = dispatch.clone();
     let on_open = Callback::from(move |_| {
         let unfinished = dispatch.workspace().homework.unfinished_practice(Some(set));
@@ -59,18 +59,18 @@ pub(crate) fn link_to_practice(dispatch: &Dispatch, set: Set) -> Link {
 }
 
 /// Opens new problems of a set, as the reader's own practice.
-pub(crate) fn open_new_problems(dispatch: &Dispatch, set: Set) {
+pub(crate) fn open_new_problems(dispatch: &Dispatch, set: PracticeSet) {
     dispatch.change(&|workspace, session| workspace.homework.practise(session, new_problems(set)));
 }
 
 /// The same as a click handler.
-pub(crate) fn practise(dispatch: &Dispatch, set: Set) -> Callback<MouseEvent> {
+pub(crate) fn practise(dispatch: &Dispatch, set: PracticeSet) -> Callback<MouseEvent> {
     let dispatch = dispatch.clone();
     Callback::from(move |_| open_new_problems(&dispatch, set))
 }
 
 /// Opens new problems of the open set.
-pub(crate) fn practise_again(dispatch: &Dispatch, set: Set) -> Callback<MouseEvent> {
+pub(crate) fn practise_again(dispatch: &Dispatch, set: PracticeSet) -> Callback<MouseEvent> {
     let dispatch = dispatch.clone();
     Callback::from(move |_| {
         dispatch.change(&|workspace, session| {
@@ -79,6 +79,6 @@ pub(crate) fn practise_again(dispatch: &Dispatch, set: Set) -> Callback<MouseEve
     })
 }
 
-fn new_problems(set: Set) -> Study {
+fn new_problems(set: PracticeSet) -> Study {
     practice_link::fresh(set, random::seed(), 0)
 }

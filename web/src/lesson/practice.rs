@@ -1,6 +1,6 @@
 //! The form for a practice set: how many problems of each kind.
 
-use dynamo_lessons::practice::{Kind, MAX_PER_KIND, Set};
+use dynamo_lessons::practice::{MAX_PER_KIND, PracticeSet, ProblemKind};
 use dynamo_session::session::Navigate;
 
 use super::onward;
@@ -19,8 +19,8 @@ pub(crate) struct PracticeFormProps {
 /// The counts, and buttons to solve or to assign the set.
 #[component]
 pub(crate) fn PracticeForm(props: &PracticeFormProps) -> Html {
-    let (dispatch, set) = (use_dispatch(), use_state_eq(Set::default));
-    let row = |&kind: &Kind| {
+    let (dispatch, set) = (use_dispatch(), use_state_eq(PracticeSet::default));
+    let row = |&kind: &ProblemKind| {
         let (set, now) = (set.clone(), set.count(kind));
         html! {
             <label>
@@ -54,7 +54,7 @@ pub(crate) fn PracticeForm(props: &PracticeFormProps) -> Html {
             </div>
             <fieldset>
                 <legend>{ "How many of each kind" }</legend>
-                { for Kind::ALL.iter().map(row) }
+                { for ProblemKind::ALL.iter().map(row) }
             </fieldset>
         </div>
     }
@@ -68,12 +68,12 @@ fn continue_button(dispatch: &Dispatch) -> Option<Html> {
     Some(tag::button("button is-main", label, onclick))
 }
 
-fn question(kind: Kind) -> &'static str {
+fn question(kind: ProblemKind) -> &'static str {
     match kind {
-        Kind::PreferenceList => "Which nodes store a key while one is down?",
-        Kind::Membership => "Where do keys go when a node joins or leaves?",
-        Kind::Clocks => "Does one version descend from the other?",
-        Kind::Quorum => "Which strict and sloppy requests succeed?",
-        Kind::History => "Which values remain after five puts?",
+        ProblemKind::PreferenceList => "Which nodes store a key while one is down?",
+        ProblemKind::Membership => "Where do keys go when a node joins or leaves?",
+        ProblemKind::Clocks => "Does one version descend from the other?",
+        ProblemKind::Quorum => "Which strict and sloppy requests succeed?",
+        ProblemKind::History => "Which values remain after five puts?",
     }
 }

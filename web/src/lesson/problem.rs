@@ -6,7 +6,7 @@ pub(crate) mod figure;
 use std::rc::Rc;
 
 use draft::Draft;
-use dynamo_lessons::practice::{Input, Part, Problem};
+use dynamo_lessons::practice::{Part, PracticeProblem, ResponseKind};
 use dynamo_session::course::study::Reader;
 use dynamo_session::course::task::{Practice, SEPARATOR};
 use dynamo_session::session::Action;
@@ -20,7 +20,7 @@ use crate::parts::reading::MoreBelow;
 use crate::state::store::use_dispatch;
 
 /// The statement with its figure, on paper and below a result.
-pub(crate) fn statement(problem: &Problem) -> Html {
+pub(crate) fn statement(problem: &PracticeProblem) -> Html {
     html! {
         <div class="problem-statement">
             <Text blocks={problem.statement_blocks()} />
@@ -124,7 +124,8 @@ fn field(
 ) -> Html {
     /// A choice among words of up to this many letters shares one row with its label.
     const SHORT: usize = 8;
-    let is_row = part.input == Input::One && part.options.iter().all(|word| word.len() <= SHORT);
+    let is_row =
+        part.input == ResponseKind::One && part.options.iter().all(|word| word.len() <= SHORT);
     let error = if shows_error { part.read(response).err() } else { None };
     html! {
         <fieldset class={classes!("choices", is_row.then_some("is-one-row"))}>
@@ -136,7 +137,7 @@ fn field(
 }
 
 fn control(part: &Part, index: usize, response: &str, set: Callback<String>) -> Html {
-    if part.input == Input::Clock {
+    if part.input == ResponseKind::Clock {
         return html! {
             <>
                 <input class="input mono" aria-label={part.label.clone()} autocomplete="off" autocapitalize="none" autocorrect="off" spellcheck="false"
@@ -149,13 +150,13 @@ fn control(part: &Part, index: usize, response: &str, set: Callback<String>) -> 
     let option = |option: &String| {
         let position = selected.iter().position(|it| it == option);
         let response_after_click = match (part.input, position) {
-            (Input::One, _) => option.clone(),
+            (ResponseKind::One, _) => option.clone(),
             (_, Some(_)) => selected.iter().filter(|it| *it != option).join(","),
             (_, None) => selected.iter().chain([&option.as_str()]).join(","),
         };
         html! {
             <label class={classes!("choice", position.map(|_| "is-chosen"))}>
-                <input type={if part.input == Input::One { "radio" } else { "checkbox" }} name={format!("part-{index}")}
+                <input type={if part.input == ResponseKind::One { "radio" } else { "checkbox" }} name={format!("part-{index}")}
                     checked={position.is_some()} onchange={set.reform(move |_| response_after_click.clone())} />
                 { option }
             </label>
@@ -164,7 +165,7 @@ fn control(part: &Part, index: usize, response: &str, set: Callback<String>) -> 
     html! {
         <>
             { for part.options.iter().map(option) }
-            if part.input == Input::Sequence {
+            if part.input == ResponseKind::Sequence {
                 <p class="hint" data-say={(!selected.is_empty()).then_some("text")}>
                     if selected.is_empty() { { "Select them one after the other." } } else { { "Your order: " }{ selected.join(", ") } }
                 </p>
@@ -174,7 +175,12 @@ fn control(part: &Part, index: usize, response: &str, set: Callback<String>) -> 
 }
 
 /// The verdict, the right answer beside the student's, and the explanation.
-pub(crate) fn result(problem: &Problem, response: &str, is_right: bool, points: Html) -> Html {
+pub(crate) fn result(
+    problem: &PracticeProblem,
+    response: &str,
+    is_right: bool,
+    points: Html,
+) -> Html {
     // Stored results may lack the response.
     let given: Vec<&str> = response.split_terminator(SEPARATOR).collect();
     let rows = problem.parts.iter().enumerate().map(|(index, part)| {

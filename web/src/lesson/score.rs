@@ -3,7 +3,7 @@
 use dynamo_session::course::results::{HINT_COST, Results};
 use dynamo_session::course::standing::Standing;
 use dynamo_session::course::study::Study;
-use dynamo_session::course::task::TaskKind;
+use dynamo_session::course::task::GradedKind;
 use dynamo_session::storage::homework::Keeping;
 use dynamo_sim::english;
 
@@ -52,10 +52,10 @@ pub(crate) fn points(study: &Study, results: &Results) -> Html {
             let score = standing.text().unwrap_or_default();
             format!("You earned {worth} of 1 point. Your score is {score}{rest}.")
         }
-        TaskKind::Exercise if study.lesson.steps[study.step].hints.is_empty() => {
+        GradedKind::Exercise if study.lesson.steps[study.step].hints.is_empty() => {
             "Worth 1 point, or none after “Show me”.".into()
         }
-        TaskKind::Exercise => {
+        GradedKind::Exercise => {
             format!(
                 "Worth {worth} of 1 point. Each tip costs {HINT_COST}, and seeing the solution costs it all."
             )
@@ -81,13 +81,13 @@ fn rules(study: &Study) -> String {
     let has_task = |kind| study.tasks.iter().any(|task| task.kind == kind);
     let steps = &study.lesson.steps;
     let mut text = String::from("Each task is worth 1 point.");
-    if has_task(TaskKind::Question) {
+    if has_task(GradedKind::Question) {
         text += " A question can be answered once.";
     }
     if steps.iter().any(|step| !step.hints.is_empty()) {
         text += &format!(" Asking for a tip costs {HINT_COST}.");
     }
-    if has_task(TaskKind::Exercise) {
+    if has_task(GradedKind::Exercise) {
         text += " Seeing the solution of an exercise costs its whole point.";
     }
     if steps.iter().any(|step| !step.prediction.is_empty()) {

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use dynamo_lessons::{Act, Block, Inline, Step};
+use dynamo_lessons::{Act, Block, Inline, LessonStep};
 use dynamo_session::course::progress::lessons;
 use dynamo_session::course::results::Results;
 use dynamo_session::course::study::{Reader, Study};
@@ -24,7 +24,7 @@ use crate::platform::{location, progress, skip};
 use crate::state::store::{Dispatch, use_dispatch};
 use crate::state::surface::Surface;
 
-/// The props of [`LessonStep`].
+/// The props of [`StepPanel`].
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct StepProps {
     /// The reader's progress in the lesson.
@@ -49,7 +49,7 @@ pub(crate) struct StepProps {
 
 /// The step beside the ring.
 #[component]
-pub(crate) fn LessonStep(props: &StepProps) -> Html {
+pub(crate) fn StepPanel(props: &StepProps) -> Html {
     let StepProps { study, results, .. } = props;
     let dispatch = &use_dispatch();
     use_noted_progress(study, results);
@@ -114,7 +114,7 @@ struct Drawing<'a> {
 }
 
 impl Drawing<'_> {
-    fn interlude(&self, step: &Step, captions: Html) -> Html {
+    fn interlude(&self, step: &LessonStep, captions: Html) -> Html {
         let StepProps { study, is_playing, .. } = self.props;
         let title = self.heading(match (self.first, study.lesson.about.is_empty()) {
             (0, false) => "Introduction",
@@ -131,7 +131,7 @@ impl Drawing<'_> {
     }
 
     /// The form of a practice problem, or its result.
-    fn problem(&self, step: &Step) -> Option<Html> {
+    fn problem(&self, step: &LessonStep) -> Option<Html> {
         let StepProps { study, results, .. } = self.props;
         let practice = study.practice.clone()?;
         let problem = study.problem()?;
@@ -157,7 +157,7 @@ impl Drawing<'_> {
     }
 
     /// A step with its author's text, and its prediction or exercise.
-    fn written(&self, step: &Step) -> Html {
+    fn written(&self, step: &LessonStep) -> Html {
         let Drawing { props, dispatch, is_over, .. } = *self;
         let StepProps { study, results, is_playing, children, .. } = props;
         let is_goal = matches!(step.act, Act::Goal(_));
@@ -189,7 +189,7 @@ impl Drawing<'_> {
     }
 
     /// The title of a written step, after the captions of what has led to it.
-    fn opening(&self, step: &Step) -> Html {
+    fn opening(&self, step: &LessonStep) -> Html {
         let study = &self.props.study;
         let title = self.heading(&step.title);
         let lead_in = study.pages.lead_in(study.step);
@@ -319,7 +319,7 @@ impl Drawing<'_> {
 /// The button that leads on: to the event of the step, or to the next step.
 fn main_button(
     dispatch: &Dispatch,
-    step: &Step,
+    step: &LessonStep,
     study: &Study,
     is_over: bool,
     is_playing: bool,
@@ -345,7 +345,7 @@ fn main_button(
 /// The options of a prediction. Their verdict waits until the run has shown the answer.
 fn prediction(
     dispatch: &Dispatch,
-    step: &Step,
+    step: &LessonStep,
     study: &Study,
     is_over: bool,
     has_points: bool,
@@ -367,7 +367,13 @@ fn prediction(
 }
 
 /// The controls, the tips that were asked for, and the `offer` of further help with its price.
-fn goal(dispatch: &Dispatch, step: &Step, study: &Study, controls: Html, offer: Html) -> Html {
+fn goal(
+    dispatch: &Dispatch,
+    step: &LessonStep,
+    study: &Study,
+    controls: Html,
+    offer: Html,
+) -> Html {
     html! {
         <div class="lesson-goal" data-say="off">
             { skip::links(&[skip::RING]) }
@@ -386,7 +392,7 @@ fn goal(dispatch: &Dispatch, step: &Step, study: &Study, controls: Html, offer: 
 }
 
 /// The text of a step and its first `tips`, without any control.
-pub(crate) fn task(step: &Step, tips: usize) -> Html {
+pub(crate) fn task(step: &LessonStep, tips: usize) -> Html {
     let mut blocks = step.text.clone();
     for tip in step.hints.iter().take(tips) {
         blocks.push(Block::Quote(vec![Block::Paragraph(tip.clone())]));

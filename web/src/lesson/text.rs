@@ -5,7 +5,7 @@ use dynamo_analysis::letters::hue;
 use dynamo_analysis::pick::Pick;
 use dynamo_core::{ClientId, Key, NodeId, RequestId};
 use dynamo_explain::phrases::Names;
-use dynamo_lessons::{Block, Inline, Step, ViewBlock};
+use dynamo_lessons::{Block, Inline, LessonStep, ViewBlock};
 use dynamo_session::session::{Select, Session};
 use dynamo_session::shown::written;
 use dynamo_sim::Moment;
@@ -44,7 +44,7 @@ fn block(dispatch: &Dispatch, block: &Block) -> Html {
         Block::Quote(blocks) => html! { <blockquote>{ inner(blocks) }</blockquote> },
         // A misplaced block, such as one inside a list, is still not meant for students.
         Block::Code(language, _)
-            if language == ViewBlock::LANGUAGE || language == Step::REQUIREMENTS =>
+            if language == ViewBlock::LANGUAGE || language == LessonStep::REQUIREMENTS =>
         {
             html! {}
         }

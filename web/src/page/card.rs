@@ -4,7 +4,7 @@ use dynamo_analysis::pick::Pick;
 use dynamo_core::NodeId;
 use dynamo_lessons::Tab;
 use dynamo_session::selection::panel::Panel;
-use dynamo_session::selection::why::Subject;
+use dynamo_session::selection::why::WhySubject;
 use dynamo_session::session::{Action, Select, Session};
 use dynamo_session::shown::Shown;
 use dynamo_sim::Command;
@@ -35,7 +35,7 @@ pub(crate) fn card(
     }
     let is_beside = regions.side == Some(Part::Card);
     let subject = session.selection.why.as_ref().map(|asked| &asked.subject);
-    let is_in_story = matches!(subject, Some(Subject::Request { story: Some(_), .. }));
+    let is_in_story = matches!(subject, Some(WhySubject::Request { story: Some(_), .. }));
     let beneath = match session.selection.panels().nth(1) {
         _ if is_in_story => Some("Explanation"),
         Some(Panel::Inspector) => None,

@@ -9,7 +9,7 @@ use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::lesson::score::Credit;
 use crate::lesson::slide::presented;
-use crate::lesson::step::LessonStep;
+use crate::lesson::step::StepPanel;
 use crate::page::story::story;
 use crate::panels::cluster::{self, ClusterProps, Part};
 use crate::panels::exercise;
@@ -44,9 +44,9 @@ pub(crate) fn desk(
                 <p class="trial">{ "Student view" }{ tag::button("button", "Back to the steps", dispatch.callback::<MouseEvent>(Navigate::EndTrial)) }</p>
             }
             if let Some(study) = session.document.study().cloned() {
-                <LessonStep results={session.results(&study)} {study} is_aside={!is_lesson} is_over={session.is_step_over()} {is_playing} credit={Credit::Private} after={after.clone()}>
+                <StepPanel results={session.results(&study)} {study} is_aside={!is_lesson} is_over={session.is_step_over()} {is_playing} credit={Credit::Private} after={after.clone()}>
                     { exercise::controls(session, shown, dispatch) }
-                </LessonStep>
+                </StepPanel>
             }
             if let Some(chapter) = session.chapter() { <Tour shown={shown.clone()} {chapter} {is_playing} after={after.clone()} /> }
             if is_free { { controls(session, shown, dispatch, is_wide, leading, after) } }

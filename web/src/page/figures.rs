@@ -5,8 +5,8 @@ use std::rc::Rc;
 use dynamo_analysis::pick::Pick;
 use dynamo_scene::layout::Size;
 use dynamo_session::session::{Playback, Session};
+use dynamo_session::shown::ring_data::{Magnifier, RingData};
 use dynamo_session::shown::sides;
-use dynamo_session::shown::sight::{Magnifier, Sight};
 use yew::prelude::*;
 
 use crate::platform::stage_room;
@@ -34,7 +34,7 @@ pub(crate) fn Figure(FigureProps { session, caption }: &FigureProps) -> Html {
         let rings = sides(&shown, beside).map(|side| {
             let (run, events) =
                 if side.is_shown { (&shown.run, shown.events) } else { beside.run() };
-            let sight = Sight::new(run, side.view, events, &session.selection);
+            let sight = RingData::new(run, side.view, events, &session.selection);
             (
                 still::picture(&sight, Size::new(320.0, 320.0)),
                 format!("({}): {}", side.name, sight.caption(None).unwrap_or_default()),
@@ -44,7 +44,7 @@ pub(crate) fn Figure(FigureProps { session, caption }: &FigureProps) -> Html {
         let caption = format!("Left {first} Right {second}");
         return html! { <figure class="paper-picture is-pair">{ left }{ right }<figcaption>{ caption }</figcaption></figure> };
     }
-    let mut sight = Sight::new(&shown.run, shown.view.clone(), shown.events, &session.selection);
+    let mut sight = RingData::new(&shown.run, shown.view.clone(), shown.events, &session.selection);
     sight.pick = sight.overlapped().map(Pick::Request);
     sight.magnifier = Magnifier::of(session, stage_room::get());
     sight.quorums = shown.quorums();

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use dynamo_lessons::{Act, Answer, Question};
+use dynamo_lessons::{Act, Answer, ReviewQuestion};
 use dynamo_scene::layout::Size;
 use dynamo_session::course::handout::{self, Picture, Section};
 use dynamo_session::course::study::{Reader, Study};
@@ -11,7 +11,7 @@ use dynamo_session::selection::opening::first_key;
 use dynamo_session::selection::step_view::StepView;
 use dynamo_session::session::Action;
 use dynamo_session::shown::cover;
-use dynamo_session::shown::sight::Sight;
+use dynamo_session::shown::ring_data::RingData;
 use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::Run;
 
@@ -50,7 +50,7 @@ pub(crate) fn Handout(HandoutProps { study, is_open }: &HandoutProps) -> Html {
             let moment =
                 if picture == Picture::Start { study.begins(step) } else { study.ends(step) };
             // Before the run starts, every node is down.
-            let mut sight = Sight::at(&run, moment.max(run.start()), &selection);
+            let mut sight = RingData::at(&run, moment.max(run.start()), &selection);
             sight.is_asking =
                 picture == Picture::Start && !lesson.steps[step].prediction.is_empty();
             let caption = caption.or_else(|| sight.caption(None).map(Html::from));
@@ -75,7 +75,7 @@ pub(crate) fn Handout(HandoutProps { study, is_open }: &HandoutProps) -> Html {
         }
     };
     let questions = |is_solution: bool| {
-        let question = |it: &Question| {
+        let question = |it: &ReviewQuestion| {
             let blocks = if is_solution { it.answer.clone() } else { it.prompt.clone() };
             html! { <li><Text {blocks} />{ choices(&dispatch, &it.options, is_solution) }</li> }
         };

@@ -1,6 +1,6 @@
 //! Pages for printing (`?print`): the figures of a run, a handout, or the overview for teachers.
 
-use dynamo_lessons::{Entry, Lesson, Question, named, source, syllabus};
+use dynamo_lessons::{Entry, Lesson, ReviewQuestion, named, source, syllabus};
 use dynamo_session::course::study::Study;
 use dynamo_session::session::{Action, Navigate, Session};
 use gloo_timers::callback::Timeout;
@@ -123,7 +123,7 @@ fn taught(dispatch: &Dispatch, entry: Entry) -> Html {
     let Entry { name, title, aim } = entry;
     let Some(Ok(Lesson { questions, .. })) = named(&name) else { return html! {} };
     let package = Package::Scorm.download(&title, source(&name).unwrap_or_default(), dispatch);
-    let question = |it: &Question| {
+    let question = |it: &ReviewQuestion| {
         html! { <li><Text blocks={it.prompt.clone()} />{ choices(dispatch, &it.options, true) }<Text blocks={it.answer.clone()} /></li> }
     };
     html! {

@@ -1,6 +1,6 @@
 //! The middle of the page: the ring and its caption.
 
-pub(crate) mod sight;
+pub(crate) mod ring_data;
 
 use std::rc::Rc;
 
@@ -167,7 +167,7 @@ fn ring(props: &RingProps, is_still: bool, dispatch: Dispatch) -> Html {
     if let Some(beside) = shown.comparison.clone() {
         return html! { <Rings shown={shown.clone()} {beside} {cutting} {on_cutting} {on_pick} {on_command} /> };
     }
-    let mut sight = sight::sight(session, shown, *surface, is_animated);
+    let mut sight = ring_data::sight(session, shown, *surface, is_animated);
     if let Some(Power { on_switch, waiting }) = power.clone() {
         on_command = on_switch;
         sight.has_only_power = true;

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use dynamo_lessons::practice::{Input, Kind, Part, Problem};
+use dynamo_lessons::practice::{Part, PracticeProblem, ProblemKind, ResponseKind};
 use dynamo_session::address::practice_link;
 use dynamo_session::course::task::Practice;
 use dynamo_session::session::Navigate;
@@ -37,7 +37,7 @@ pub(crate) fn Sheet(SheetProps { practice }: &SheetProps) -> Html {
                 { &part.label }{ ": " }
                 if *is_key {
                     <b>{ &part.answer }</b>
-                } else if matches!(part.input, Input::One | Input::Subset) {
+                } else if matches!(part.input, ResponseKind::One | ResponseKind::Subset) {
                     { for part.options.iter().map(|it| html! { <span class="sheet-option">{ "☐ " }{ it }</span> }) }
                 } else {
                     <span class="sheet-blank" />
@@ -45,7 +45,7 @@ pub(crate) fn Sheet(SheetProps { practice }: &SheetProps) -> Html {
             </li>
         }
     };
-    let problem = |(number, (kind, problem)): (usize, &(Kind, Problem))| {
+    let problem = |(number, (kind, problem)): (usize, &(ProblemKind, PracticeProblem))| {
         html! {
             <section>
                 <h2>{ number }{ ". " }{ kind.title() }</h2>

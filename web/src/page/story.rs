@@ -3,7 +3,7 @@
 use dynamo_session::course::outline;
 use dynamo_session::session::Navigate;
 use dynamo_session::shown::Shown;
-use dynamo_session::tour::famous::Famous;
+use dynamo_session::tour::examples::Example;
 use dynamo_sim::history::Place;
 use yew::prelude::*;
 
@@ -18,7 +18,7 @@ pub(crate) fn story(shown: &Shown, title: &str, is_over: bool, dispatch: &Dispat
     let example =
         activity.example().filter(|_| shown.place == Place::Trunk && activity.chapter().is_none());
     let (alternatives, next) = example.map(|it| (it.alternatives(), it.next())).unwrap_or_default();
-    let button = |label: &str, run: Famous| {
+    let button = |label: &str, run: Example| {
         tag::button("button", label, dispatch.callback::<MouseEvent>(Navigate::PlayExample(run)))
     };
     html! {

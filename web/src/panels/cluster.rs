@@ -7,7 +7,7 @@ pub(super) mod settings;
 pub(crate) mod shortcut;
 
 use breaking::Breaking;
-use dynamo_session::commands::premise;
+use dynamo_session::commands::what_if;
 use dynamo_session::selection::topic::Topic;
 use dynamo_session::session::Session;
 use dynamo_session::shown::Shown;
@@ -57,7 +57,7 @@ pub(crate) fn controls(props: &ClusterProps, session: &Session) -> Html {
 #[derive(PartialEq, Properties)]
 pub(crate) struct Groups {
     settings: Option<Settings>,
-    offer: Option<premise::Offer>,
+    offer: Option<what_if::Offer>,
     breaking: Breaking,
     part: Part,
 }

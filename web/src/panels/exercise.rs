@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use dynamo_core::ClientId;
 use dynamo_lessons::{Act, Lesson};
-use dynamo_session::session::{Action, Input, Session};
+use dynamo_session::session::{Action, Session, UserInput};
 use dynamo_session::shown::Shown;
 use dynamo_session::shown::exercise::{self, Control, Entries};
 use dynamo_session::storage::homework::Note;
@@ -79,7 +79,7 @@ fn Exercise(ExerciseProps { lesson, step, is_homework, shown }: &ExerciseProps) 
     };
     let (put, get) = (action_of("Put"), action_of("Get"));
     let client = match put.as_ref().filter(|put| put.is_ok()).or(get.as_ref()) {
-        Some(Ok(Action::InTurn(Input::Request(it)))) => Some(it.request.client),
+        Some(Ok(Action::InTurn(UserInput::Request(it)))) => Some(it.request.client),
         _ => None,
     };
     let main = if put.is_some() { "Put" } else { "Get" };

@@ -11,7 +11,7 @@ use dynamo_analysis::causality::Question;
 use dynamo_analysis::pick::Pick;
 use dynamo_core::RequestId;
 use dynamo_explain::walkthrough::Walkthrough;
-use dynamo_session::selection::why::{self, Answer, Asked, Subject};
+use dynamo_session::selection::why::{self, Answer, Asked, WhySubject};
 use dynamo_session::session::Explain;
 use dynamo_session::shown::Shown;
 use dynamo_session::shown::phrase::verb;
@@ -29,7 +29,7 @@ use crate::kit::text::text;
 use crate::state::shown::PanelProps;
 use crate::state::store::{Dispatch, use_dispatch};
 use crate::{parts, words};
-use what_if::{REPLAY_DELAY, WhatIf};
+use what_if::{REPLAY_DELAY, WhatIfMenu};
 
 /// The id of the heading.
 const HEADING: &str = "explanation";
@@ -49,9 +49,10 @@ pub(crate) fn Explanation(PanelProps { shown }: &PanelProps) -> Html {
     let question = answer.question();
     // The steps of a wrong result or of siblings lead to their story, unless they come from it.
     let is_alone =
-        asked.is_none_or(|it| matches!(it.subject, Subject::Request { story: None, .. }));
+        asked.is_none_or(|it| matches!(it.subject, WhySubject::Request { story: None, .. }));
     let story = question.clone().filter(|question| {
-        is_alone && !matches!(Subject::of(&shown.run, question.clone()), Subject::Request { .. })
+        is_alone
+            && !matches!(WhySubject::of(&shown.run, question.clone()), WhySubject::Request { .. })
     });
     let story = story.map(|question| parts::why(dispatch, question, "this result"));
     let current = asked.and_then(|asked| asked.step).filter(|_| shown.reason().is_some());
@@ -60,7 +61,7 @@ pub(crate) fn Explanation(PanelProps { shown }: &PanelProps) -> Html {
             <h2 id={HEADING} tabindex="-1">{ format!("Why? {}", subject(&answer)).trim_end() }</h2>
             <p class="opening">{ opening(shown, &answer) }{ " " }{ story }</p>
             { steps::list(dispatch, answer.steps(), current) }
-            if let Some(question) = question { <WhatIf shown={shown.clone()} {question} faults={answer.faults().to_vec()} is_draft={is_draft(asked)} /> }
+            if let Some(question) = question { <WhatIfMenu shown={shown.clone()} {question} faults={answer.faults().to_vec()} is_draft={is_draft(asked)} /> }
             { fold(shown, dispatch, &answer, asked) }
         </div>
     }
@@ -163,7 +164,7 @@ fn use_focus(place: Option<Place>) {
 }
 
 fn is_draft(asked: Option<&Asked>) -> bool {
-    asked.is_some_and(|asked| matches!(asked.subject, Subject::Draft(_)))
+    asked.is_some_and(|asked| matches!(asked.subject, WhySubject::Draft(_)))
 }
 
 /// Completes the draft of a story, once that is painted.

@@ -3,7 +3,7 @@
 use dynamo_analysis::causality::Question;
 use dynamo_session::session::Playback;
 use dynamo_session::shown::Shown;
-use dynamo_session::trace::findings::{FindingRow, Findings, Verdict};
+use dynamo_session::trace::findings::{ChecksVerdict, FindingRow, Findings};
 use dynamo_session::trace::problems;
 use dynamo_sim::english::instant;
 use dynamo_sim::script::stopped_clocks;
@@ -70,7 +70,7 @@ pub(crate) fn Checks(props: &PanelProps) -> Html {
     };
     html! {
         <>
-            if let Some(Verdict { status, title, detail }) = rows.as_deref().map(Verdict::of) {
+            if let Some(ChecksVerdict { status, title, detail }) = rows.as_deref().map(ChecksVerdict::of) {
                 <p class="checks-verdict" data-status={status}><b>{ title }</b>{ " " }{ detail }</p>
             } else {
                 <p class="checks-verdict" data-late="">{ "Checking the run …" }</p>

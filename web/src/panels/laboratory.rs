@@ -21,8 +21,8 @@ use dynamo_lab::measure::Measure;
 use dynamo_lab::picture::{
     GETS_FAILED, MOVED, NO_SAMPLES, PUTS_FAILED, RESURRECTED, SIBLINGS, picture,
 };
-use dynamo_lab::questions::{Published, QUESTIONS, Question, Shows, question};
-use dynamo_lab::study::Study;
+use dynamo_lab::questions::{LabQuestion, Published, QUESTIONS, Shows, question};
+use dynamo_lab::study::Sweep;
 use dynamo_session::shown::Shown;
 use dynamo_sim::Script;
 use dynamo_sim::script::half_width;
@@ -89,7 +89,7 @@ type Asked = (Script, String);
 
 /// The runs of a question so far.
 struct Running {
-    study: Rc<RefCell<Study>>,
+    study: Rc<RefCell<Sweep>>,
     /// The run that was asked about, and what varies in it.
     asked: Asked,
     title: String,
@@ -184,7 +184,7 @@ pub(crate) fn Laboratory(props: &PanelProps) -> Html {
             <Tune shown={props.shown.clone()} is_shown={is_tuning} on_link={choose.reform(|()| TUNE.into())} />
             <form class="form" hidden={is_tuning} onsubmit={on_submit(press)}>
                 if !is_tuning {
-                    if question(&form.question).is_some_and(Question::fits_any_cluster) {
+                    if question(&form.question).is_some_and(LabQuestion::fits_any_cluster) {
                         { switch(USE_CLUSTER, form.own_cluster, ask.reform(move |_| toggled.clone())) }
                     }
                     if let Ok((script, axes)) = asked {
@@ -364,11 +364,11 @@ fn read(axes: &str) -> Result<Vec<Axis>, String> {
 
 fn prepare(shown: &Shown, form: &Form) -> Result<Running, String> {
     let asked = asked(shown, form)?;
-    let study = Study::new(Experiment::new(&asked.0, &read(&asked.1)?)?);
+    let study = Sweep::new(Experiment::new(&asked.0, &read(&asked.1)?)?);
     let title = asked.0.title().unwrap_or("Laboratory").to_string();
     let question = question(&form.question);
     let seeds = question.map_or(SEEDS, |question| question.seeds);
-    let about = question.and_then(Question::about);
+    let about = question.and_then(LabQuestion::about);
     let published = question.map_or(&[][..], |question| question.published);
     Ok(Running { study: Rc::new(RefCell::new(study)), asked, title, about, published, seeds })
 }

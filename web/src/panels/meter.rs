@@ -1,7 +1,7 @@
 //! The cost of one operation.
 
 use dynamo_analysis::inspect::cost;
-use dynamo_analysis::inspect::cost::Wait;
+use dynamo_analysis::inspect::cost::WaitingPeriod;
 use dynamo_core::Duration;
 use dynamo_scene::shape::number;
 use dynamo_session::shown::Shown;
@@ -48,7 +48,7 @@ pub(crate) fn cost_of(shown: &Shown, view: &RequestView) -> Html {
 }
 
 /// The waits one after the other. Their widths show how long they were.
-fn bar(waits: &[Wait], whole: Duration) -> Html {
+fn bar(waits: &[WaitingPeriod], whole: Duration) -> Html {
     let whole = whole.as_micros().max(1) as f64;
     let mut from = 0.0;
     let parts = waits.iter().map(|wait| {

@@ -1,6 +1,6 @@
 //! "What if?": the offer of a replay.
 
-use dynamo_session::commands::premise::Offer;
+use dynamo_session::commands::what_if::Offer;
 use dynamo_session::session::Replaying;
 
 use crate::kit::prelude::*;

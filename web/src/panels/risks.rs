@@ -11,7 +11,7 @@ use dynamo_lab::risks::{Answers, Demonstration, Risk, demonstrate};
 use dynamo_session::commands::plan::Plan;
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::selection::topic::Topic;
-use dynamo_session::session::{Action, Input, Select};
+use dynamo_session::session::{Action, Select, UserInput};
 use dynamo_session::shown::Shown;
 use dynamo_session::tour::insight::unbroken;
 use dynamo_session::trace::shared::SharedRun;
@@ -141,7 +141,7 @@ fn show(dispatch: &Dispatch, shown: &Shown, risk: Risk, last: &RefCell<Last>) {
         return dispatch.dispatch(Action::Fail(NOT_SHOWN.into()));
     };
     let mut next = dispatch.session().reduce(Select::Topic(Topic::OneKey));
-    next = next.reduce(Action::InTurn(Input::Plan(Rc::new(plan))));
+    next = next.reduce(Action::InTurn(UserInput::Plan(Rc::new(plan))));
     let run = &next.document.run;
     last.replace((!run.is_same_run(&shown.run)).then(|| (risk, run.clone())));
     // In an embed the panel lies over the ring.

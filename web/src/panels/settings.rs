@@ -6,7 +6,7 @@ mod row;
 use std::rc::Rc;
 
 use dynamo_session::commands::settings::{Values, help, is_live, matches};
-use dynamo_session::session::{Action, Input, Navigate, Replaying};
+use dynamo_session::session::{Action, Navigate, Replaying, UserInput};
 use dynamo_session::shown::Shown;
 use dynamo_session::trace::timeouts::{Misfit, misfit};
 use dynamo_sim::script::{
@@ -91,7 +91,7 @@ fn submit(how: Use, draft: &Draft, dispatch: &Dispatch, members: usize) -> Optio
         }
     }
     if !commands.is_empty() {
-        dispatch.dispatch(Action::InTurn(Input::Settings(commands)));
+        dispatch.dispatch(Action::InTurn(UserInput::Settings(commands)));
         // The notice says why, and what was typed stays.
         dispatch.session().notice.as_ref().is_none_or(|it| !it.is_error).then_some(())?;
     }

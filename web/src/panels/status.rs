@@ -4,8 +4,8 @@ mod fit;
 
 use std::rc::Rc;
 
-use dynamo_session::session::{Action, Input};
-use dynamo_session::status::{Concern, Problem, Remedy, Status};
+use dynamo_session::session::{Action, UserInput};
+use dynamo_session::status::{ClusterProblem, ClusterStatus, Concern, Remedy};
 use fit::use_fitting;
 
 use crate::kit::fields::is_within;
@@ -31,18 +31,18 @@ pub(crate) enum Place {
     Embed,
 }
 
-/// The props of [`ClusterStatus`].
+/// The props of [`StatusPanel`].
 #[derive(PartialEq, Properties)]
 pub(crate) struct StatusProps {
     /// The status, if the session has one.
-    pub status: Option<Rc<Status>>,
+    pub status: Option<Rc<ClusterStatus>>,
     /// Where it is mounted.
     pub place: Place,
 }
 
 /// The status, if this is its place.
 #[component]
-pub(crate) fn ClusterStatus(StatusProps { status, place }: &StatusProps) -> Html {
+pub(crate) fn StatusPanel(StatusProps { status, place }: &StatusProps) -> Html {
     let has_column = use_media(HAS_COLUMN);
     let is_its_place = match place {
         Place::Column => has_column,
@@ -133,8 +133,8 @@ fn toggle(unsaid: usize, is_open: bool, set_open: &Callback<bool>) -> Html {
 }
 
 /// Every problem with all of its remedies. "Recover all" is shown here if the bar has no room for it.
-fn list(problems: &[Problem], recover: Option<Html>, give: &Callback<Action>) -> Html {
-    let entry = |problem: &Problem| {
+fn list(problems: &[ClusterProblem], recover: Option<Html>, give: &Callback<Action>) -> Html {
+    let entry = |problem: &ClusterProblem| {
         let remedies =
             problem.remedies.iter().map(|remedy| remedy_button(remedy, &remedy.name, give));
         html! {
@@ -162,14 +162,14 @@ fn remedy_button(remedy: &Remedy, text: &str, give: &Callback<Action>) -> Html {
 
 fn recover_button(give: &Callback<Action>) -> Html {
     html! {
-        <button type="button" class="link is-main" onclick={give.reform(|_| Action::InTurn(Input::Recover))}
+        <button type="button" class="link is-main" onclick={give.reform(|_| Action::InTurn(UserInput::Recover))}
             title="End every fault, let hints arrive, then repair what still differs">{ "Recover all" }</button>
     }
 }
 
 /// The remedies beside the sentences: those of the faults, which sort first, or else of the first
 /// problem. It has one, and further ones up to a number of characters.
-fn bar_remedies(problems: &[Problem]) -> impl Iterator<Item = &Remedy> {
+fn bar_remedies(problems: &[ClusterProblem]) -> impl Iterator<Item = &Remedy> {
     let faults = problems.iter().filter(|problem| problem.concern == Concern::Fault).count();
     let mut used = 0;
     problems.iter().take(faults.max(1)).flat_map(|problem| &problem.remedies).take_while(
@@ -181,7 +181,7 @@ fn bar_remedies(problems: &[Problem]) -> impl Iterator<Item = &Remedy> {
     )
 }
 
-fn tone(problem: &Problem) -> &'static str {
+fn tone(problem: &ClusterProblem) -> &'static str {
     match problem.concern {
         Concern::Fault => "is-fault",
         Concern::Changing => "is-busy",

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use dynamo_check::audit::Unseen;
-use dynamo_check::audit::health::Outcome;
+use dynamo_check::audit::health::ClientOutcome;
 use dynamo_core::Versioning;
 use dynamo_lab::csv;
 use dynamo_lab::health::{Interval, Timeline, chart, describe};
@@ -182,8 +182,8 @@ fn totals(report: &Report, has_latency: bool, dispatch: &Dispatch) -> Html {
                 <thead><tr><td />{ for report.runs.iter().map(|(name, _)| html! { <th scope="col">{ name }</th> }) }</tr></thead>
             }
             <tbody>
-                { setbacks(report, Outcome::Failed, dispatch) }
-                { setbacks(report, Outcome::Stale, dispatch) }
+                { setbacks(report, ClientOutcome::Failed, dispatch) }
+                { setbacks(report, ClientOutcome::Stale, dispatch) }
                 { row("Lost writes", &|run| match run.lost_writes {
                     0 => ("none".into(), None),
                     count => (count.to_string().into(), Some("is-failed")),
@@ -199,9 +199,9 @@ fn totals(report: &Report, has_latency: bool, dispatch: &Dispatch) -> Html {
 }
 
 /// The row of the failed requests or of the stale reads. A count opens "Why?" for the latest one.
-fn setbacks(report: &Report, outcome: Outcome, dispatch: &Dispatch) -> Html {
+fn setbacks(report: &Report, outcome: ClientOutcome, dispatch: &Dispatch) -> Html {
     let (name, class) = match outcome {
-        Outcome::Failed => ("Failed requests", "is-failed"),
+        ClientOutcome::Failed => ("Failed requests", "is-failed"),
         _ => ("Stale reads", "is-stale"),
     };
     let cell = |(index, (_, run)): (usize, &(String, Timeline))| {
@@ -210,7 +210,7 @@ fn setbacks(report: &Report, outcome: Outcome, dispatch: &Dispatch) -> Html {
             return html! { <td>{ "none" }</td> };
         }
         let (share, of) = match outcome {
-            Outcome::Failed => (run.total.failed_share(), run.total.requests()),
+            ClientOutcome::Failed => (run.total.failed_share(), run.total.requests()),
             _ => (run.total.stale_share(), run.total.reads),
         };
         let text = html! { <><span>{ share }</span>{ " " }<small>{ format!("({count} of {of})") }</small></> };

@@ -5,7 +5,7 @@ use dynamo_session::shown::Shown;
 use dynamo_session::tour::chapter::Chapter;
 use dynamo_session::tour::insight::{Insight, Piece, pieces, unbroken};
 use dynamo_session::tour::prediction::Prediction;
-use dynamo_session::tour::suggestion::Step;
+use dynamo_session::tour::suggestion::TourStep;
 use dynamo_sim::english;
 
 use super::quorums;
@@ -65,7 +65,8 @@ pub(crate) fn Tour(TourProps { shown, chapter, is_playing, after }: &TourProps) 
         return Html::default();
     };
     let is_opening = insight == Insight::opening();
-    let is_merging = shown.merging.as_ref().is_some_and(|open| it.step == Step::Merge(open.read));
+    let is_merging =
+        shown.merging.as_ref().is_some_and(|open| it.step == TourStep::Merge(open.read));
     let is_watching = *is_playing && session.is_watching();
     let (label, question) = match is_merging {
         // The next step and its question would give the result away.

@@ -3,10 +3,10 @@
 use std::rc::Rc;
 
 use dynamo_core::RequestId;
-use dynamo_session::commands::premise::Premise;
-use dynamo_session::commands::premise::choices::{Choice, Row, menu};
+use dynamo_session::commands::what_if::WhatIf;
+use dynamo_session::commands::what_if::choices::{Choice, Row, menu};
 use dynamo_session::session::Replaying;
-use dynamo_sim::history::Tree;
+use dynamo_sim::history::BranchTree;
 
 use crate::kit::hooks::{find, focus_first};
 use crate::kit::pane::reveal;
@@ -22,10 +22,10 @@ pub(crate) struct ChoicesProps {
     /// The request whose values are left out.
     pub request: RequestId,
     /// The choices depend on the script.
-    pub tree: Rc<Tree>,
+    pub tree: Rc<BranchTree>,
     /// The premise of the open replay. In its head, the list covers the rings until a choice is made.
     #[prop_or_default]
-    pub open: Option<Premise>,
+    pub open: Option<WhatIf>,
 }
 
 /// The menu's button, and its list once that is opened.
@@ -60,7 +60,7 @@ pub(crate) fn Choices(ChoicesProps { request, tree, open }: &ChoicesProps) -> Ht
             }
         })
     };
-    let choose = Callback::from(move |premise: Premise| {
+    let choose = Callback::from(move |premise: WhatIf| {
         if is_in_replay {
             show.emit(false);
         }
@@ -74,7 +74,7 @@ pub(crate) fn Choices(ChoicesProps { request, tree, open }: &ChoicesProps) -> Ht
     }
 }
 
-fn row(row: &Row, open: Option<&Premise>, choose: &Callback<Premise>) -> Html {
+fn row(row: &Row, open: Option<&WhatIf>, choose: &Callback<WhatIf>) -> Html {
     let button = |Choice { value, clause, premise }: &Choice| {
         let is_shown = open.is_some_and(|open| open.has_values_of(premise));
         let premise = premise.clone();

@@ -1,6 +1,6 @@
 //! The caption under the ring, and what a screen reader is told.
 
-use dynamo_explain::steps::Kind;
+use dynamo_explain::steps::StepKind;
 use dynamo_session::selection::Mode;
 use dynamo_session::session::Session;
 use dynamo_session::shown::log::Entry;
@@ -128,7 +128,7 @@ pub(crate) fn narration(session: &Session, shown: &Shown, is_busy: bool) -> Html
         }
     };
     let is_asked = session.player.request().is_some();
-    let kind = if is_asked || last.is_some_and(|it| it.kind == Kind::Request) {
+    let kind = if is_asked || last.is_some_and(|it| it.kind == StepKind::Request) {
         "request"
     } else {
         "caption"

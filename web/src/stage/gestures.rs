@@ -8,7 +8,7 @@ use dynamo_core::NodeId;
 use dynamo_scene::shape::Touch;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::session::{Action, Select};
-use dynamo_session::shown::sight::{Frame, Sight};
+use dynamo_session::shown::ring_data::{Frame, RingData};
 use dynamo_sim::Command;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
@@ -27,7 +27,7 @@ use crate::state::store::Dispatch;
 /// The stage as it was last drawn, and the receivers of what is done on it.
 #[derive(Clone)]
 pub(crate) struct Gestures {
-    pub sight: Sight,
+    pub sight: RingData,
     pub frame: Frame,
     pub hand: Hand,
     /// Whether a drag draws a line.

@@ -8,7 +8,7 @@ use dynamo_core::Endpoint;
 use dynamo_scene::layout::Size;
 use dynamo_scene::shape::{Item, Point, Shape, Touch};
 use dynamo_scene::stage::{Knife, Lasso, NoCut, Stops, cut_off, knife, lasso, marks};
-use dynamo_session::shown::sight::Sight;
+use dynamo_session::shown::ring_data::RingData;
 use dynamo_sim::script::Cut;
 use dynamo_sim::{Command, View};
 
@@ -116,7 +116,7 @@ impl Hand {
     }
 
     /// Cuts the network as the finished line shows.
-    pub(crate) fn finish(&self, sight: &Sight, line: &[Point]) {
+    pub(crate) fn finish(&self, sight: &RingData, line: &[Point]) {
         let view = &sight.view;
         self.rest();
         match meaning(&sight.drawn(), self.size, line) {

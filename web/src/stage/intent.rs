@@ -4,7 +4,7 @@ use dynamo_analysis::pick::Pick;
 use dynamo_core::Key;
 use dynamo_scene::shape::Touch;
 use dynamo_session::selection::Mode;
-use dynamo_session::shown::sight::Sight;
+use dynamo_session::shown::ring_data::RingData;
 use dynamo_session::trace::hold;
 use dynamo_sim::Command;
 
@@ -32,7 +32,7 @@ impl Intent {
     /// That of a press on an item, or on one of its buttons. Without either, it was on empty space.
     /// A button whose message has moved on asks for nothing.
     pub(crate) fn of(
-        sight: &Sight,
+        sight: &RingData,
         touch: Option<Touch>,
         button: Option<Button>,
     ) -> Option<Intent> {
@@ -64,6 +64,6 @@ impl Intent {
 }
 
 /// Whether the picture is about this key already, so that a press opens its inspector.
-fn is_followed(sight: &Sight, key: &Key) -> bool {
+fn is_followed(sight: &RingData, key: &Key) -> bool {
     sight.mode == Mode::Key && sight.focus.as_ref() == Some(key)
 }

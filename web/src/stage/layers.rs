@@ -8,7 +8,7 @@ use dynamo_scene::layout::Size;
 use dynamo_scene::shape::Item;
 use dynamo_scene::stage::{Geometry, Layer, Trail, is_crowd, is_same_ring};
 use dynamo_session::selection::Mode;
-use dynamo_session::shown::sight::{Frame, Sight};
+use dynamo_session::shown::ring_data::{Frame, RingData};
 use dynamo_sim::View;
 
 use crate::kit::prelude::*;
@@ -18,7 +18,7 @@ use crate::kit::shapes::elements;
 #[derive(PartialEq, Properties)]
 pub(crate) struct LayersProps {
     /// What is drawn.
-    pub sight: Sight,
+    pub sight: RingData,
     /// Where it is drawn.
     pub frame: Frame,
 }
@@ -35,7 +35,7 @@ const KEYS_LAST: usize = 30;
 /// The layers that do not change with every frame.
 struct Kept {
     /// What the last frame showed.
-    sight: Sight,
+    sight: RingData,
     frame: Frame,
     trail: Trail,
     geometry: Geometry,
@@ -136,7 +136,7 @@ pub(super) fn is_same_period(one: &View, other: &View) -> bool {
 
 #[derive(Properties)]
 struct RingProps {
-    sight: Sight,
+    sight: RingData,
     frame: Frame,
 }
 

@@ -5,7 +5,7 @@ use std::cell::Cell;
 use dynamo_core::NodeId;
 use dynamo_scene::layout::{Size, small_nodes};
 use dynamo_session::selection::topic::Topic;
-use dynamo_session::shown::sight::{Magnifier, Sight};
+use dynamo_session::shown::ring_data::{Magnifier, RingData};
 use gloo_timers::callback::Timeout;
 use web_sys::Element;
 
@@ -35,7 +35,7 @@ thread_local! {
 /// The magnifier of the stage in an element that has this size.
 #[hook]
 pub(crate) fn use_magnifier(
-    sight: &Sight,
+    sight: &RingData,
     field: &NodeRef,
     measured: (f64, f64),
 ) -> Option<Magnifier> {
@@ -80,7 +80,7 @@ pub(crate) fn use_magnifier(
 
 /// The nodes that are too small to be pressed, with the buttons that their tiles would have.
 pub(crate) fn node_list(
-    sight: &Sight,
+    sight: &RingData,
     size: Size,
     has_power: bool,
     on_press: Callback<(NodeId, Option<Button>)>,

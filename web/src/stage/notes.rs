@@ -14,7 +14,7 @@ pub(crate) fn note(shown: &Shown, dispatch: &Dispatch) -> Html {
         if let Some(node) = shown.eyes {
             <p class="eyes-said" data-say="text">
                 { inspect::eyes(&shown.view, shown.focus.as_ref(), node) }{ " " }
-                { tag::button("link", "Show the actual state", dispatch.callback::<MouseEvent>(Select::Eyes(None))) }
+                { tag::button("link", "Show the actual state", dispatch.callback::<MouseEvent>(Select::Belief(None))) }
             </p>
         } else if let Some(variant) = dispatch.session().pictured_variant() {
             <p class="eyes-said" data-say="text">{ format!("The ring shows the run with {} until \

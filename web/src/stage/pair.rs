@@ -5,16 +5,17 @@
 use std::rc::Rc;
 
 use dynamo_analysis::pick::Pick;
-use dynamo_check::audit::health::Outcome;
+use dynamo_check::audit::health::ClientOutcome;
 use dynamo_session::session::Branching;
 use dynamo_session::shown::health::{WHY_LATEST, counts};
 use dynamo_session::shown::pair::Beside;
+use dynamo_session::shown::ring_data::RingData;
 use dynamo_session::shown::{Shown, Side, sides};
 use dynamo_sim::{Command, english};
 use yew::prelude::*;
 
 use crate::kit::hooks::{REDUCED_MOTION, use_media};
-use crate::stage::{Sight, Stage};
+use crate::stage::Stage;
 use crate::state::store::use_dispatch;
 
 /// The props of [`Rings`].
@@ -80,12 +81,12 @@ pub(crate) fn Rings(props: &RingsProps) -> Html {
         let differences = beside.differences.clone();
         let (run, events) = if is_shown { (&shown.run, shown.events) } else { beside.run() };
         let is_fast = is_animated && session.is_fast();
-        let sight = Sight {
+        let sight = RingData {
             is_animated,
             is_fast,
             quorums,
             pick: explained.or_else(|| session.selection.pick.clone()),
-            ..Sight::new(run, view, events, &session.selection)
+            ..RingData::new(run, view, events, &session.selection)
         };
         let why = |outcome| {
             let action = shown.report.as_ref()?.why_latest(index, outcome, counted_until)?;
@@ -119,10 +120,10 @@ pub(crate) fn Rings(props: &RingsProps) -> Html {
 fn score(
     name: &str,
     counts: [usize; 3],
-    why: &dyn Fn(Outcome) -> Option<Callback<MouseEvent>>,
+    why: &dyn Fn(ClientOutcome) -> Option<Callback<MouseEvent>>,
 ) -> Html {
     let [ok, stale, failed] = counts;
-    let count = |outcome: Outcome, what: &str, class: &'static str| {
+    let count = |outcome: ClientOutcome, what: &str, class: &'static str| {
         let count = counts[outcome as usize];
         let class = classes!("twin-count", class, (count > 0).then_some("is-bad"));
         let text = html! { <><b>{ count }</b>{ " " }<span>{ what }</span></> };
@@ -136,8 +137,8 @@ fn score(
     html! {
         <div class="twin-score">
             <h2>{ name }{ " " }<small>{ english::counted(ok + stale + failed, "request") }</small></h2>
-            { count(Outcome::Failed, "failed", "is-failed") }
-            { count(Outcome::Stale, english::form(stale, "stale read", "stale reads"), "is-stale") }
+            { count(ClientOutcome::Failed, "failed", "is-failed") }
+            { count(ClientOutcome::Stale, english::form(stale, "stale read", "stale reads"), "is-stale") }
         </div>
     }
 }

@@ -6,7 +6,7 @@ use dynamo_scene::stage::{
     self, CONFLICT, GET_THROUGH, MORE_NODES, ONE_TOKEN, POWER, RELEASE, SCALE, in_crowd,
 };
 use dynamo_session::selection::Mode;
-use dynamo_session::shown::sight::{Frame, Sight};
+use dynamo_session::shown::ring_data::{Frame, RingData};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, MouseEvent, PointerEvent};
 
@@ -80,7 +80,7 @@ impl Press {
     pub(crate) fn begin(
         event: &PointerEvent,
         field: Option<Element>,
-        sight: &Sight,
+        sight: &RingData,
         frame: Frame,
     ) -> Option<Press> {
         let (place, item) = (place_in(&field?, frame.size, event), item_at(event));

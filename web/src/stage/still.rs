@@ -3,7 +3,7 @@
 use dynamo_scene::layout::Size;
 use dynamo_scene::shape::Item;
 use dynamo_scene::stage::{Layer, Trail};
-use dynamo_session::shown::sight::{Frame, Sight};
+use dynamo_session::shown::ring_data::{Frame, RingData};
 use yew::prelude::*;
 
 use crate::kit::hooks::use_size;
@@ -16,7 +16,7 @@ const LAYERS: [Layer; 5] = [Layer::Ring, Layer::Waits, Layer::Nodes, Layer::Hold
 #[derive(PartialEq, Properties)]
 pub(crate) struct StillProps {
     /// What is drawn.
-    pub sight: Sight,
+    pub sight: RingData,
 }
 
 /// The stage, as large as its parent.
@@ -32,7 +32,7 @@ pub(crate) fn Still(StillProps { sight }: &StillProps) -> Html {
 }
 
 /// The stage at a fixed size.
-pub(crate) fn picture(sight: &Sight, size: Size) -> Html {
+pub(crate) fn picture(sight: &RingData, size: Size) -> Html {
     let layers = sight.layers(Frame { size, has_power: false }, &mut Trail::default(), LAYERS);
     html! {
         <svg class="stage" viewBox={size.view_box()} aria-hidden="true">

@@ -4,7 +4,7 @@ use dynamo_analysis::letters::hue;
 use dynamo_check::audit::Anomaly;
 use dynamo_core::Key;
 use dynamo_explain::phrases::Names;
-use dynamo_explain::steps::Kind;
+use dynamo_explain::steps::StepKind;
 use dynamo_scene::stage::{fitted, text_width};
 use dynamo_session::trace::flags;
 use dynamo_session::trace::shared::SharedRun;
@@ -30,13 +30,13 @@ pub(crate) fn of(shared: &SharedRun, focus: Option<&Key>) -> Vec<Label> {
     let labels = index.steps.all().iter().map(|step| {
         let name = step.name(run.trace());
         let mut label = Label { text: name.into(), version: None, class: "" };
-        if step.kind == Kind::Fault || step.failures > 0 {
+        if step.kind == StepKind::Fault || step.failures > 0 {
             label.class = "is-fault";
         }
         let own = step
             .requests
             .first()
-            .filter(|_| step.kind == Kind::Request && step.requests.len() == 1);
+            .filter(|_| step.kind == StepKind::Request && step.requests.len() == 1);
         match own.and_then(|it| puts.iter().position(|put| put == it)) {
             Some(number) => {
                 label.version = Some((names.version(puts[number], number), hue(number)))

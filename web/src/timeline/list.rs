@@ -18,13 +18,13 @@ use std::rc::Rc;
 
 use dynamo_core::Key;
 use dynamo_explain::steps::lines;
-use dynamo_session::course::outline::{self, Outline, Role};
+use dynamo_session::course::outline::{self, Outline, StepRole};
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Action, Playback, Select, Session};
 use dynamo_session::trace::order::{Way, neighbour};
 use dynamo_session::trace::problems::refusals;
 use dynamo_session::trace::shared::SharedRun;
-use dynamo_sim::history::Tree;
+use dynamo_sim::history::BranchTree;
 
 use super::labels;
 use crate::kit::fields::is_within;
@@ -50,7 +50,7 @@ const AFTER_MOVE_DOWN: &str = ".step-arrange > :nth-child(2):enabled,.is-open > 
 #[derive(PartialEq, Properties)]
 pub(crate) struct StepListProps {
     /// The script, which has the title.
-    pub tree: Rc<Tree>,
+    pub tree: Rc<BranchTree>,
     /// The shown run.
     pub run: SharedRun,
     /// The key whose versions have names.
@@ -128,7 +128,7 @@ pub(crate) fn StepList(props: &StepListProps) -> Html {
         let changed = unchecked.iter().find(|predicted| predicted.step == index);
         let flaw = defect.or(outline.omission(index)).map(|_| "Unfinished").or(changed.map(|_| "Check answer"));
         let has_draft = session.document.step_edit(index).is_some();
-        let prompt = (item.question.role != Role::Watch).then_some(&item.question.prompt);
+        let prompt = (item.question.role != StepRole::Watch).then_some(&item.question.prompt);
         let text = prompt.into_iter().chain([&item.caption]).find(|it| !it.is_empty());
         let automatic = automatic.get(index).map_or("", String::as_str);
         let onclick = {
@@ -214,9 +214,9 @@ fn badge(outline: &Outline, index: usize, flaw: Option<&str>, has_draft: bool) -
         return Some(warning("Edit not applied"));
     }
     let role = match outline.items[index].question.role {
-        Role::Predict => "Predict".to_string(),
-        Role::Exercise => "Exercise".to_string(),
-        Role::Watch => match outline.exercise_of(index) {
+        StepRole::Predict => "Predict".to_string(),
+        StepRole::Exercise => "Exercise".to_string(),
+        StepRole::Watch => match outline.exercise_of(index) {
             Some(exercise) => format!("Part of {}", exercise + 1),
             None => return None,
         },

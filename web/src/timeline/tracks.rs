@@ -5,7 +5,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use dynamo_session::session::Branching;
-use dynamo_sim::history::{Place, Tree};
+use dynamo_sim::history::{BranchTree, Place};
 use dynamo_sim::script::Trigger;
 use dynamo_sim::{Moment, Time};
 use web_sys::Element;
@@ -19,7 +19,7 @@ use crate::words;
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct TracksProps {
     /// The run that was opened, with its branches.
-    pub tree: Rc<Tree>,
+    pub tree: Rc<BranchTree>,
     /// The shown run.
     pub place: Place,
     /// The second run, if two runs are compared.

@@ -7,7 +7,7 @@ use dynamo_scene::shape::number;
 use dynamo_scene::svg::Picture;
 use dynamo_session::selection::Selection;
 use dynamo_session::shown::Shown;
-use dynamo_session::shown::sight::Sight;
+use dynamo_session::shown::ring_data::RingData;
 use yew::prelude::*;
 
 use super::summary;
@@ -37,11 +37,11 @@ pub(super) fn use_figure(node: &NodeRef) -> ((f64, f64), f64) {
 }
 
 /// The run as a view draws it. An animated export has such a sight for each scene.
-pub(super) fn sight(shown: &Shown) -> Sight {
+pub(super) fn sight(shown: &Shown) -> RingData {
     let selection = Selection::of(shown.mode, shown.focus.clone());
-    Sight {
+    RingData {
         pick: shown.pick.clone(),
-        ..Sight::new(&shown.run, shown.view.clone(), shown.events, &selection)
+        ..RingData::new(&shown.run, shown.view.clone(), shown.events, &selection)
     }
 }
 

@@ -2,7 +2,7 @@
 
 use dynamo_analysis::condition::Copies;
 use dynamo_analysis::overview::Damage;
-use dynamo_analysis::replicas::{Role, Row, Status, statuses};
+use dynamo_analysis::replicas::{NodeRole, ReplicaStatus, Row, statuses};
 use dynamo_core::{Key, RequestId};
 use dynamo_session::session::Select;
 use dynamo_sim::english;
@@ -18,38 +18,45 @@ use crate::words::more_keys;
 
 /// How many keys are listed at first.
 const FIRST: usize = 25;
-const STATUSES: [Status; 5] =
-    [Status::Current, Status::Stale, Status::Sibling, Status::Hint, Status::Empty];
+const STATUSES: [ReplicaStatus; 5] = [
+    ReplicaStatus::Current,
+    ReplicaStatus::Stale,
+    ReplicaStatus::Sibling,
+    ReplicaStatus::Hint,
+    ReplicaStatus::Empty,
+];
 
-pub(crate) fn status_class(status: Status) -> &'static str {
+pub(crate) fn status_class(status: ReplicaStatus) -> &'static str {
     look(status).0
 }
 
 /// The puts on which a primary is behind, although none of its own versions is superseded.
 pub(crate) fn hidden_lack(copies: &Copies<'_>, row: &Row) -> Option<Vec<RequestId>> {
-    let (Role::Primary { .. }, Status::Current | Status::Sibling) = (row.role, row.status) else {
+    let (NodeRole::Primary { .. }, ReplicaStatus::Current | ReplicaStatus::Sibling) =
+        (row.role, row.status)
+    else {
         return None;
     };
     copies.lack(row.node).filter(|lack| !lack.is_on_its_way).map(|lack| lack.puts)
 }
 
 /// The CSS class and the symbol of a status.
-fn look(status: Status) -> (&'static str, &'static str) {
+fn look(status: ReplicaStatus) -> (&'static str, &'static str) {
     match status {
-        Status::Current => ("is-current", "✓"),
-        Status::Stale => ("is-stale", "!"),
-        Status::Sibling => ("is-sibling", "≠"),
-        Status::Hint => ("is-hint", "→"),
-        Status::Empty => ("is-empty", "–"),
+        ReplicaStatus::Current => ("is-current", "✓"),
+        ReplicaStatus::Stale => ("is-stale", "!"),
+        ReplicaStatus::Sibling => ("is-sibling", "≠"),
+        ReplicaStatus::Hint => ("is-hint", "→"),
+        ReplicaStatus::Empty => ("is-empty", "–"),
     }
 }
 
 /// A replica without a status is on a node that is down or out of reach.
-fn word(status: Option<Status>) -> &'static str {
-    status.map_or("unavailable", Status::word)
+fn word(status: Option<ReplicaStatus>) -> &'static str {
+    status.map_or("unavailable", ReplicaStatus::word)
 }
 
-fn symbol(status: Option<Status>) -> Html {
+fn symbol(status: Option<ReplicaStatus>) -> Html {
     let (class, symbol) = status.map_or(("is-down", "×"), look);
     html! { <span class={classes!("state", class)} role="img" aria-label={word(status)}>{ symbol }</span> }
 }
@@ -67,7 +74,7 @@ pub(crate) fn AllKeys(PanelProps { shown }: &PanelProps) -> Html {
         let status = |node| {
             let row = rows.iter().find(|row| row.node == node)?;
             let status =
-                if hidden_lack(&copies, row).is_some() { Status::Stale } else { row.status };
+                if hidden_lack(&copies, row).is_some() { ReplicaStatus::Stale } else { row.status };
             Some(symbol(is_available(node).then_some(status)))
         };
         html! {

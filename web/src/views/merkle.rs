@@ -8,7 +8,7 @@ use dynamo_scene::search::Search;
 use dynamo_scene::svg::Picture;
 use dynamo_session::commands::merkle::too_many_tokens;
 use dynamo_session::shown::Shown;
-use dynamo_session::shown::sight::Sight;
+use dynamo_session::shown::ring_data::RingData;
 use dynamo_session::shown::trees::{Scope, past_repairs};
 
 use super::bar::bar;
@@ -17,11 +17,11 @@ use super::summary::nothing;
 use crate::kit::prelude::*;
 
 /// The latest search, for an animated export or a poster.
-pub(crate) fn draw(sight: &Sight, size: (f64, f64)) -> Option<Picture> {
+pub(crate) fn draw(sight: &RingData, size: (f64, f64)) -> Option<Picture> {
     draw_in(Scope::BeforeRepair, sight, size)
 }
 
-fn draw_in(scope: Scope, sight: &Sight, size: (f64, f64)) -> Option<Picture> {
+fn draw_in(scope: Scope, sight: &RingData, size: (f64, f64)) -> Option<Picture> {
     let search = scope.search(sight, scope.exchange(sight), sight.focus.as_ref()?)?;
     Some(search.picture(sight.run.get().trace(), &sight.view, sight.events, size))
 }
@@ -87,7 +87,7 @@ fn Trees(TreesProps { shown, scope }: &TreesProps) -> Html {
             Some(Callback::from(move |_| followed.set(Some(next.clone())))),
         ));
     }
-    let draw = Rc::new(move |sight: &Sight, size| draw_in(scope, sight, size));
+    let draw = Rc::new(move |sight: &RingData, size| draw_in(scope, sight, size));
     html! {
         <>
             <div ref={node} class="figure trees" tabindex="0" role="group" aria-label="Merkle trees">{ figure(picture, label, draw, false) }</div>

@@ -6,11 +6,11 @@ use std::rc::Rc;
 use dynamo_analysis::pick::Pick;
 use dynamo_explain::phrases::Names;
 use dynamo_explain::source::Source;
-use dynamo_scene::ladder::{Context, Events, Page, Scope};
+use dynamo_scene::sequence_diagram::{Context, Events, Page, Scope};
 use dynamo_scene::shape::{Item, Point};
 use dynamo_scene::svg::Picture;
 use dynamo_session::session::Select;
-use dynamo_session::shown::sight::Sight;
+use dynamo_session::shown::ring_data::RingData;
 use dynamo_session::trace::flags;
 use dynamo_sim::trace::EventId;
 use web_sys::Element;
@@ -35,7 +35,7 @@ fn start(records: usize) -> usize {
 
 /// The page that contains a record. `read` keeps the events for other pages near it.
 fn page(
-    sight: &Sight,
+    sight: &RingData,
     because: &[(EventId, Option<usize>)],
     scope: Scope,
     read: &OnceCell<Events>,
@@ -117,7 +117,7 @@ pub(crate) fn Messages(PanelProps { shown }: &PanelProps) -> Html {
     let label = format!("{} messages. {}", arrows.len(), results.collect::<Vec<_>>().join("; "));
     let hint =
         if arrows.is_empty() { "No messages yet." } else { "Select an arrow to hold or drop it." };
-    let redraw = move |it: &Sight, size| {
+    let redraw = move |it: &RingData, size| {
         Some(self::page(it, &[], scope, &OnceCell::new(), it.events, size).picture)
     };
     let picture = figure(page.picture.clone(), label, Rc::new(redraw), true);
@@ -167,6 +167,6 @@ pub(crate) fn Messages(PanelProps { shown }: &PanelProps) -> Html {
 }
 
 /// The newest page of the focused key's messages.
-pub(crate) fn draw(sight: &Sight, size: (f64, f64)) -> Picture {
+pub(crate) fn draw(sight: &RingData, size: (f64, f64)) -> Picture {
     page(sight, &[], Scope::Key, &OnceCell::new(), sight.events, size).picture
 }

@@ -2,7 +2,7 @@
 
 use dynamo_analysis::overview::{Inventory, Outage, Placement, Prediction, Predictions, Risk};
 use dynamo_core::{Key, RequestId, Strictness};
-use dynamo_session::session::{Action, Input, Select};
+use dynamo_session::session::{Action, Select, UserInput};
 use dynamo_sim::script::{OperationCommand, OperationKind, Setting};
 use dynamo_sim::{Command, View, english};
 use yew::prelude::*;
@@ -45,7 +45,7 @@ fn button(
         focus_first("#view");
         dispatch.dispatch(Select::Focus(key.clone()));
         if let Some(request) = then.clone() {
-            dispatch.dispatch(Action::InTurn(Input::Request(request)));
+            dispatch.dispatch(Action::InTurn(UserInput::Request(request)));
         }
     });
     html! { <button type="button" {class} {title} {onclick}>{ text }</button> }

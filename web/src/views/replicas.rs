@@ -3,7 +3,7 @@
 
 use dynamo_analysis::causality::Question;
 use dynamo_analysis::pick::Pick;
-use dynamo_analysis::replicas::{Notation, Role, Row, Status, Version, rows};
+use dynamo_analysis::replicas::{NodeRole, Notation, ReplicaStatus, Row, Version, rows};
 use dynamo_core::{Key, NodeId, Slot, Store};
 use dynamo_explain::phrases::Names;
 use dynamo_explain::steps::versions;
@@ -36,7 +36,7 @@ pub(crate) fn replicas(shown: &Shown) -> Html {
     let lack = |row: &Row| {
         let puts = hidden_lack(&copies, row)?;
         if puts.is_empty() {
-            return Some(Status::Stale.word().to_string());
+            return Some(ReplicaStatus::Stale.word().to_string());
         }
         Some(format!("lacks {}", versions(&shown.view, key, &mut puts.into_iter())))
     };
@@ -70,9 +70,9 @@ pub(crate) fn replicas(shown: &Shown) -> Html {
 }
 
 fn summary(rows: &[Row]) -> String {
-    let primaries = || rows.iter().filter(|row| matches!(row.role, Role::Primary { .. }));
-    let current = primaries().filter(|row| row.status == Status::Current).count();
-    let state = match rows.iter().any(|row| row.status == Status::Sibling) {
+    let primaries = || rows.iter().filter(|row| matches!(row.role, NodeRole::Primary { .. }));
+    let current = primaries().filter(|row| row.status == ReplicaStatus::Current).count();
+    let state = match rows.iter().any(|row| row.status == ReplicaStatus::Sibling) {
         true => "The key has concurrent versions (siblings).".to_string(),
         false => format!("Up to date: {current} of {} replicas.", primaries().count()),
     };

@@ -4,7 +4,7 @@ use dynamo_analysis::overview::share;
 use dynamo_analysis::overview::shares::{alternatives, heaviest, name, spread};
 use dynamo_core::{Member, Ring, Shared};
 use dynamo_scene::palette::node_class;
-use dynamo_session::session::{Action, Input};
+use dynamo_session::session::{Action, UserInput};
 use dynamo_sim::english;
 
 use crate::kit::prelude::*;
@@ -26,7 +26,7 @@ pub(crate) struct SharesProps {
 
 #[component]
 pub(crate) fn Shares(SharesProps { ring, earlier, can_rehash }: &SharesProps) -> Html {
-    let onclick = use_dispatch().callback::<MouseEvent>(Action::InTurn(Input::Tokens(1)));
+    let onclick = use_dispatch().callback::<MouseEvent>(Action::InTurn(UserInput::Tokens(1)));
     let mut replay = can_rehash.then(|| tag::button("link", "Try it", onclick));
     let mut rows = match earlier {
         Some(rings) => rings.iter().map(|other| Ring::clone(other)).collect(),

@@ -3,7 +3,7 @@
 mod form;
 
 use dynamo_analysis::inspect::cost::TARGET;
-use dynamo_check::audit::health::Outcome;
+use dynamo_check::audit::health::ClientOutcome;
 use dynamo_core::Duration;
 use dynamo_lab::health::Interval;
 use dynamo_lab::histogram::TOO_FEW_SAMPLES;
@@ -88,7 +88,7 @@ fn percentiles(shown: &Shown) -> Html {
                     { row("p99", percentile(990)) }
                     { row("p99.9", percentile(999)) }
                     { row("Completed", both(&|requests| requests.requests().to_string())) }
-                    { row("Failed", both(&|requests| requests.counts[Outcome::Failed as usize].to_string())) }
+                    { row("Failed", both(&|requests| requests.counts[ClientOutcome::Failed as usize].to_string())) }
                     { row(&format!("Over {target}"), [slow_gets.to_string(), slow_puts.to_string()]) }
                 </tbody>
             </table>

@@ -8,7 +8,7 @@ mod schemes;
 mod seen;
 mod typed;
 
-use dynamo_analysis::inspect::history::{History, Version};
+use dynamo_analysis::inspect::history::{Version, VersionHistory};
 use dynamo_analysis::replicas::{Notation, merged};
 use dynamo_core::{Key, RequestId};
 use dynamo_explain::steps::versions;
@@ -70,7 +70,7 @@ pub(crate) fn sentence(view: &View, key: &Key) -> Option<String> {
 }
 
 /// How many of the oldest versions can be folded away without hiding a sibling of one that stays.
-fn foldable(history: &History, most: usize) -> usize {
+fn foldable(history: &VersionHistory, most: usize) -> usize {
     let is_past = |count: &usize| {
         history.versions[..*count].iter().flat_map(|it| &it.in_conflict).all(|it| it < count)
     };
@@ -109,13 +109,13 @@ fn KeyHistory(HistoryProps { shown }: &HistoryProps) -> Html {
     });
     let Some(key) = &shown.focus else { return html! {} };
     let run = shown.run.get();
-    let mut history = History::of(run.trace(), &shown.view, key, *most);
+    let mut history = VersionHistory::of(run.trace(), &shown.view, key, *most);
     // A chain of versions that no node stores would push the current ones out of view.
     let count = history.versions.len();
     let gone = history.versions.iter().take_while(|it| it.holders.is_empty()).count();
     let folded = foldable(&history, gone.min(count.saturating_sub(IN_VIEW)));
     if *most == FIRST && folded > 0 {
-        history = History::of(run.trace(), &shown.view, key, count - folded);
+        history = VersionHistory::of(run.trace(), &shown.view, key, count - folded);
     }
     let read =
         shown.merging.as_ref().and_then(|it| shown.view.requests.get(&it.read)?.ended.as_ref());

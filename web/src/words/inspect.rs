@@ -1,6 +1,6 @@
 //! Texts for version graphs, Merkle trees, costs, and the views of single nodes.
 
-use dynamo_analysis::inspect::cost::{Awaited, Cost, Wait};
+use dynamo_analysis::inspect::cost::{Awaited, Cost, WaitingPeriod};
 use dynamo_analysis::inspect::history::Holder;
 use dynamo_analysis::letters::Letters;
 use dynamo_core::{Duration, Key, NodeId, RequestId, Timer};
@@ -67,7 +67,7 @@ pub(crate) fn took(length: Duration) -> String {
 }
 
 /// What an operation waited for.
-pub(crate) fn awaited(wait: &Wait) -> String {
+pub(crate) fn awaited(wait: &WaitingPeriod) -> String {
     match &wait.what {
         Awaited::Message(kind, from, to) => format!("{kind} in flight from {from} to {to}"),
         Awaited::Disk(node) => format!("disk I/O on {node}"),
@@ -79,7 +79,7 @@ pub(crate) fn awaited(wait: &Wait) -> String {
 }
 
 /// The CSS class of a wait.
-pub(crate) fn sort_of(wait: &Wait) -> &'static str {
+pub(crate) fn sort_of(wait: &WaitingPeriod) -> &'static str {
     match wait.what {
         Awaited::Message(..) => "wait-message",
         Awaited::Disk(_) => "wait-disk",

@@ -117,7 +117,7 @@ impl Audited {
             }
             let account = match &record.event {
                 TraceEvent::OperationEnded { request, .. }
-                | TraceEvent::Noted { fact: Fact::LeavesBehind { request, .. }, .. } => {
+                | TraceEvent::Noted { fact: Fact::WriteMissed { request, .. }, .. } => {
                     Account::of(trace, &view, *request)
                 }
                 TraceEvent::Noted { fact: Fact::HintKept { .. }, .. } => {

@@ -62,7 +62,7 @@ pub fn judge_reasons(shown: &Shown, facts: &Facts<'_>, verdicts: &mut Verdicts) 
             };
             verdicts.judge("caption: failure", text, is_true);
         }
-        (_, Some((by, Fact::HandsOn { to, .. } | Fact::Chooses { to, .. }))) => {
+        (_, Some((by, Fact::Forwarded { to, .. } | Fact::CoordinatorChosen { to, .. }))) => {
             let is_true =
                 text.contains(&by.to_string()) && text.contains(&format!(" forwards to {to}"));
             verdicts.judge("caption: forward", text, is_true && names_only_dead_nodes());
@@ -76,7 +76,10 @@ pub fn judge_reasons(shown: &Shown, facts: &Facts<'_>, verdicts: &mut Verdicts) 
         }
         (
             _,
-            Some((by, Fact::StandsIn { missing: node, .. } | Fact::HintKept { owner: node, .. })),
+            Some((
+                by,
+                Fact::FallbackChosen { missing: node, .. } | Fact::HintKept { owner: node, .. },
+            )),
         ) => {
             let account = Account::behind(trace, view, caption.id);
             let reasons = account.iter().flat_map(|account| {

@@ -9,7 +9,7 @@ use dynamo_core::ClientId;
 use dynamo_session::tour::chapter::Chapter;
 use dynamo_session::tour::insight::Insight;
 use dynamo_session::trace::shared::SharedRun;
-use dynamo_sim::history::Tree;
+use dynamo_sim::history::BranchTree;
 use dynamo_sim::view::RequestView;
 use dynamo_sim::{Moment, Script};
 use dynamo_web::panels::answer::{Control, card};
@@ -18,7 +18,11 @@ use super::{read, runs, shown, stage};
 use crate::integration::driver::why;
 
 /// The texts about one request, each with its place on the page.
-fn texts(run: &SharedRun, tree: &Rc<Tree>, request: &RequestView) -> Vec<(&'static str, String)> {
+fn texts(
+    run: &SharedRun,
+    tree: &Rc<BranchTree>,
+    request: &RequestView,
+) -> Vec<(&'static str, String)> {
     let (id, played) = (request.started.request, run.get());
     let Some((.., end)) = request.ended else { return Vec::new() };
     let steps = &run.index().steps;
@@ -54,7 +58,7 @@ fn texts(run: &SharedRun, tree: &Rc<Tree>, request: &RequestView) -> Vec<(&'stat
 /// The texts of every request, in order.
 fn explained(script: &str) -> Vec<Vec<(&'static str, String)>> {
     let script: Script = script.parse().unwrap_or_else(|error| panic!("{error}"));
-    let (tree, run) = (Rc::new(Tree::new(script.clone())), SharedRun::play(script));
+    let (tree, run) = (Rc::new(BranchTree::new(script.clone())), SharedRun::play(script));
     let view = run.get().view_at(Moment::end_of(run.horizon()));
     let mut requests: Vec<_> = view.requests.values().collect();
     requests.sort_by_key(|request| request.event);

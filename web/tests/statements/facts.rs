@@ -276,7 +276,7 @@ impl<'a> Facts<'a> {
     pub fn is_collected(&self, put: RequestId) -> bool {
         let key = &self.request(put).started.key;
         self.trace.iter().take(self.events).any(|(at, record)| {
-            let Some((by, Fact::TombstoneReaped { key: collected })) = noted(record) else {
+            let Some((by, Fact::TombstoneCollected { key: collected })) = noted(record) else {
                 return false;
             };
             let mut earlier = self.writes.iter().filter(|it| it.0 < at && by == it.1.into());
@@ -331,7 +331,7 @@ impl<'a> Facts<'a> {
         for (at, record) in since.take_while(|it| (it.0.0 as usize) < self.events) {
             match &record.event {
                 TraceEvent::Noted {
-                    fact: Fact::Coordinates { request, .. } | Fact::StandsIn { request, .. },
+                    fact: Fact::Coordinates { request, .. } | Fact::FallbackChosen { request, .. },
                     ..
                 } if *request == id => chain.extend(record.cause),
                 TraceEvent::DiskAsked { operation: Operation::Read { .. }, .. } => {
@@ -373,9 +373,9 @@ impl<'a> Facts<'a> {
                     _,
                     Some(
                         Fact::QuorumMet { request, .. }
-                        | Fact::NothingThere { request, .. }
+                        | Fact::NotFound { request, .. }
                         | Fact::QuorumMissed { request, .. }
-                        | Fact::OutOfReach { request, .. },
+                        | Fact::QuorumUnreachable { request, .. },
                     ),
                 ) if *request == id => is_open = false,
                 _ => {}
@@ -419,9 +419,7 @@ impl<'a> Facts<'a> {
         let facts =
             since.take_while(|it| (it.0.0 as usize) < self.events).filter_map(|it| noted(it.1));
         facts.filter(|it| it.0 == by).fold(false, |has_met, (_, fact)| match fact {
-            Fact::QuorumMet { request, .. } | Fact::NothingThere { request, .. }
-                if *request == id =>
-            {
+            Fact::QuorumMet { request, .. } | Fact::NotFound { request, .. } if *request == id => {
                 true
             }
             Fact::Coordinates { request, .. } if *request == id => false,

@@ -25,7 +25,7 @@ pub fn holds(raw: &Raw<'_>, flag: &Flag, ground: &Ground) -> bool {
     let has_fact = |test: &dyn Fn(&Fact) -> bool| raw.facts(at).any(|(.., fact)| test(fact));
     let all_responded = |request: RequestId, nodes: &[Replica]| {
         let mut verdicts = raw.facts(at).filter(|(.., fact)| {
-            matches!(fact, Fact::QuorumMet { request: of, .. } | Fact::NothingThere { request: of, .. } if *of == request)
+            matches!(fact, Fact::QuorumMet { request: of, .. } | Fact::NotFound { request: of, .. } if *of == request)
         });
         !nodes.is_empty()
             && verdicts.any(|(id, by, _)| {
@@ -37,7 +37,7 @@ pub fn holds(raw: &Raw<'_>, flag: &Flag, ground: &Ground) -> bool {
         raw.disks.iter().filter(|disk| disk.0 < at && disk.1 == node && is_it(disk.2)).count()
     };
     let is_collected =
-        || has_fact(&|fact| matches!(fact, Fact::TombstoneReaped { key } if *key == flag.key));
+        || has_fact(&|fact| matches!(fact, Fact::TombstoneCollected { key } if *key == flag.key));
     let has_rival = |put: &RequestId| {
         raw.disks.iter().any(|(id, _, operation, outcome)| match (operation, outcome) {
             (
@@ -79,7 +79,7 @@ pub fn holds(raw: &Raw<'_>, flag: &Flag, ground: &Ground) -> bool {
                 && raw.stores(*put, *primary, at).next().is_some()
         }
         Ground::HandedOff { put, node, at } => {
-            matches!(noted(raw.record(*at)), Some((by, Fact::HintForgotten { .. })) if by == (*node).into())
+            matches!(noted(raw.record(*at)), Some((by, Fact::HintDeleted { .. })) if by == (*node).into())
                 && raw.stores(*put, *node, *at).next().is_some()
         }
         Ground::Removed(node) => changes().any(|change| change.dead_node() == Some(*node)),

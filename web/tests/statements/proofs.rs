@@ -2,7 +2,7 @@
 //! does not compile without its check.
 
 use dynamo_analysis::account::{
-    Claim, Discount, Fault, Forwarding, Halt, Obstacle, RingCount, Skip, Statement,
+    Claim, Discount, Fault, Forwarding, Halt, MessageObstacle, RingCount, Skip, Statement,
 };
 use dynamo_core::config::Detector;
 use dynamo_core::effect::Refusal;
@@ -51,8 +51,8 @@ impl Proof<'_> {
         match self.fact(by) {
             Some(
                 Fact::QuorumMissed { request, answers, needed }
-                | Fact::OutOfReach { request, answers, needed }
-                | Fact::Refuses {
+                | Fact::QuorumUnreachable { request, answers, needed }
+                | Fact::RequestRejected {
                     request,
                     why:
                         TooFewReachable { reachable: answers, needed }
@@ -63,7 +63,7 @@ impl Proof<'_> {
                     && usize::from(*answers) == count
                     && needs.is_none_or(|it| it == *needed)
             }
-            Some(Fact::Refuses { why: Refusal::NoRoom, .. }) => needs.is_none(),
+            Some(Fact::RequestRejected { why: Refusal::NoRoom, .. }) => needs.is_none(),
             _ => false,
         }
     }
@@ -123,7 +123,7 @@ impl Proof<'_> {
                         && rings.iter().all(|ring| self.is_ring(*by, ring, *is_rejected))
                 }
                 Claim::Rejected { by, why } => {
-                    self.fact(*by) == Some(&Fact::Refuses { request, why: *why })
+                    self.fact(*by) == Some(&Fact::RequestRejected { request, why: *why })
                 }
                 Claim::TooFewReplicas { count, needed } => {
                     let is_asked = |(.., fact): (_, _, &Fact)| matches!(fact, Fact::QuorumMet { request, answers } if is_own(request) && usize::from(*answers) > *count);
@@ -136,14 +136,16 @@ impl Proof<'_> {
                         && (started.strictness == Strictness::Local || !raw.facts(at).any(is_asked))
                 }
                 Claim::Met { by } => matches!(self.fact(*by),
-                Some(Fact::QuorumMet { request, .. } | Fact::NothingThere { request, .. }) if is_own(request)),
+                Some(Fact::QuorumMet { request, .. } | Fact::NotFound { request, .. }) if is_own(request)),
                 Claim::Waiting { by, nodes } => {
                     let sets = |fact: &Fact| match fact {
                         Fact::Coordinates { request, .. } => is_own(request).then_some(true),
                         Fact::QuorumMet { request, .. }
                         | Fact::QuorumMissed { request, .. }
-                        | Fact::NothingThere { request, .. }
-                        | Fact::OutOfReach { request, .. } => is_own(request).then_some(false),
+                        | Fact::NotFound { request, .. }
+                        | Fact::QuorumUnreachable { request, .. } => {
+                            is_own(request).then_some(false)
+                        }
                         _ => None,
                     };
                     let is_first = raw
@@ -160,7 +162,7 @@ impl Proof<'_> {
                 }
                 Claim::NoRing => {
                     let learns =
-                        |fact: &Fact| matches!(fact, Fact::LearnsRing { .. }).then_some(true);
+                        |fact: &Fact| matches!(fact, Fact::RingReceived { .. }).then_some(true);
                     started.via.is_none() && !raw.holds(request.client.into(), at, &learns)
                 }
                 Claim::AllDown => raw.before(at).all(|(_, record)| match record.event {
@@ -217,8 +219,10 @@ impl Proof<'_> {
                 .any(|sent| (sent.name.from, sent.name.to) == (from.into(), to.into()))
         };
         let choice = match self.fact(by.into()) {
-            Some(fact) if *fact == Fact::HandsOn { request, to } => None,
-            Some(Fact::Chooses { to: chosen, choice, .. }) if *chosen == to => Some(*choice),
+            Some(fact) if *fact == Fact::Forwarded { request, to } => None,
+            Some(Fact::CoordinatorChosen { to: chosen, choice, .. }) if *chosen == to => {
+                Some(*choice)
+            }
             _ => return false,
         };
         let list = || self.list().expect("a node");
@@ -267,26 +271,26 @@ impl Proof<'_> {
             && unused.iter().all(|node| list.others().contains(node))
     }
 
-    fn hinders(&self, why: &Obstacle, sent: &Sent<'_>) -> bool {
+    fn hinders(&self, why: &MessageObstacle, sent: &Sent<'_>) -> bool {
         let (raw, Statement { proof, at, .. }) = (self.raw, self.statement);
         let (from, to, at) = (sent.name.from, sent.name.to, *at);
         let receiver = if let Endpoint::Node(node) = to { Some(node) } else { None };
         let dues = || sent.dues.iter().filter(|(id, _)| *id < at).map(|(_, due)| *due);
         let is_up = receiver.is_none_or(|node| raw.process(node, at).is_some());
         !sent.has_arrived(at) && match why {
-            Obstacle::Lost(loss) => *proof < at && sent.losses.contains(&(*proof, *loss)),
-            Obstacle::Down => !is_up,
-            Obstacle::Cut => raw.links(at).cuts.holds_back(from, to),
-            Obstacle::Held => dues().any(|due| due >= MAX_TIME),
-            Obstacle::Stalled => raw.links(at).clogs.holds_back(from, to) && dues().any(|due| due <= raw.time(at)),
-            Obstacle::Paused => receiver.is_some_and(|node| {
+            MessageObstacle::Lost(loss) => *proof < at && sent.losses.contains(&(*proof, *loss)),
+            MessageObstacle::Down => !is_up,
+            MessageObstacle::Cut => raw.links(at).cuts.holds_back(from, to),
+            MessageObstacle::Held => dues().any(|due| due >= MAX_TIME),
+            MessageObstacle::Stalled => raw.links(at).clogs.holds_back(from, to) && dues().any(|due| due <= raw.time(at)),
+            MessageObstacle::Paused => receiver.is_some_and(|node| {
                 let was_paused = |(id, record): (EventId, &dynamo_sim::trace::Record)| {
                     matches!(record.event, TraceEvent::CommandApplied { command: Command::Machine(of, MachineFault::Resume), .. } if of == node)
                         && id > *proof && dues().any(|due| due <= record.moment.time)
                 };
                 raw.machine(node, at).paused || raw.before(at).any(was_paused)
             }),
-            Obstacle::Fetching { awaited, change } => {
+            MessageObstacle::Fetching { awaited, change } => {
                 let sets = |fact: &Fact| match fact {
                     Fact::FetchesRing => Some(true),
                     Fact::RingFetched { .. } => Some(false),
@@ -307,8 +311,8 @@ impl Proof<'_> {
                 };
                 raw.holds(to, at, &sets) && !replies.any(is_reply) && change.iter().all(is_ordered)
             }
-            Obstacle::Fenced(node) => self.is_fenced(*node) && [from, to].contains(&(*node).into()),
-            Obstacle::Late { slow } => {
+            MessageObstacle::Fenced(node) => self.is_fenced(*node) && [from, to].contains(&(*node).into()),
+            MessageObstacle::Late { slow } => {
                 let is_slow = |node: &NodeId| raw.machine(*node, sent.id).slow > 1 && [from, to].contains(&(*node).into());
                 let in_flight = dues().count() > sent.losses.iter().filter(|(id, _)| *id < at).count();
                 is_up && in_flight && dues().any(|due| due < MAX_TIME) && slow.iter().all(is_slow)
@@ -399,8 +403,8 @@ impl Proof<'_> {
     fn skips(&self, by: Endpoint, node: NodeId, why: Skip) -> bool {
         let (raw, request, Statement { proof, at, .. }) = (self.raw, self.request, self.statement);
         let sets = |fact: &Fact| match fact {
-            Fact::SeemsDown { node: of, .. } if *of == node => Some(true),
-            Fact::SeemsUp { node: of } if *of == node => Some(false),
+            Fact::Suspected { node: of, .. } if *of == node => Some(true),
+            Fact::SuspicionCleared { node: of } if *of == node => Some(false),
             _ => None,
         };
         let is_chosen = matches!(noted(raw.record(*at)), Some((_, Fact::Coordinates { replicas, .. }))

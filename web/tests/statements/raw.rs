@@ -242,7 +242,7 @@ impl<'a> Raw<'a> {
     /// The fallbacks that were chosen for a request, with their primaries.
     pub fn fallbacks(&self, request: RequestId, at: EventId) -> Vec<(NodeId, NodeId)> {
         let chosen = self.facts(at).flat_map(|(.., fact)| match fact {
-            Fact::StandsIn { request: of, fallback, missing } if *of == request => {
+            Fact::FallbackChosen { request: of, fallback, missing } if *of == request => {
                 vec![(*fallback, *missing)]
             }
             Fact::Coordinates { request: of, replicas, .. } if *of == request => replicas

@@ -10,7 +10,7 @@ use dynamo_scene::shape::{Item, Touch};
 use dynamo_scene::stage::{Layer, Trail};
 use dynamo_session::selection::Selection;
 use dynamo_session::shown::Shown;
-use dynamo_session::shown::sight::{Frame, Sight};
+use dynamo_session::shown::ring_data::{Frame, RingData};
 use dynamo_sim::trace::Ended;
 
 use super::facts::{Facts, key, nodes, number, puts_in};
@@ -42,9 +42,9 @@ pub const KINDS: &[&str] = &[
     "caption: stored on",
 ];
 
-pub fn draw(shown: &Shown, mode: Mode) -> (Sight, Vec<Item>) {
+pub fn draw(shown: &Shown, mode: Mode) -> (RingData, Vec<Item>) {
     let selection = Selection::of(mode, shown.focus.clone());
-    let sight = Sight::new(&shown.run, shown.view.clone(), shown.events, &selection);
+    let sight = RingData::new(&shown.run, shown.view.clone(), shown.events, &selection);
     let frame = Frame { size: Size::new(1400.0, 594.0), has_power: false };
     let layers = sight.layers(frame, &mut Trail::default(), [Layer::Nodes, Layer::Holds]);
     (sight, layers.concat())

@@ -1,6 +1,6 @@
 //! The relations in Versions.
 
-use dynamo_analysis::inspect::history::History;
+use dynamo_analysis::inspect::history::VersionHistory;
 use dynamo_analysis::replicas::Notation;
 use dynamo_core::{RequestId, Versioning};
 use dynamo_session::shown::Shown;
@@ -36,7 +36,7 @@ pub fn judge(shown: &Shown, facts: &Facts<'_>, verdicts: &mut Verdicts) {
         is_true,
     );
 
-    let history = History::of(trace, view, key, usize::MAX);
+    let history = VersionHistory::of(trace, view, key, usize::MAX);
     let graph = Graph::new(trace, view, key, history, Notation::of(trace, view, key));
     let all = &graph.history.versions;
     for version in all {

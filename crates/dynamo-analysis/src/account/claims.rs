@@ -38,7 +38,7 @@ pub enum Claim {
     /// No fallback had acknowledged a hint for these primaries.
     NoHint { by: Endpoint, nodes: Vec<NodeId> },
     /// A message had not been processed by its receiver.
-    Undelivered { kind: MessageKind, from: Endpoint, to: Endpoint, why: Obstacle },
+    Undelivered { kind: MessageKind, from: Endpoint, to: Endpoint, why: MessageObstacle },
     /// A message arrived with a flipped bit.
     Altered { kind: MessageKind, from: Endpoint, to: Endpoint },
     /// A node had the request, and did not complete it.
@@ -111,7 +111,7 @@ pub enum Forwarding {
 /// What kept a message from its receiver.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[expect(missing_docs, reason = "the fields are explained with their variant")]
-pub enum Obstacle {
+pub enum MessageObstacle {
     /// It was lost.
     Lost(Loss),
     /// It was in flight to a node that was down.
@@ -229,7 +229,7 @@ impl Claim {
 
     /// Whether it is the usual effect of a crash or a partition, which the picture shows by itself.
     pub fn is_obvious(&self) -> bool {
-        use Obstacle::{Cut, Down, Held, Lost};
+        use MessageObstacle::{Cut, Down, Held, Lost};
         matches!(
             self,
             Claim::Undelivered {

@@ -11,7 +11,7 @@ use dynamo_sim::{Command, Moment, Time, TraceEvent, View};
 use super::past::Past;
 use super::progress::is_pending;
 use super::{
-    Account, Attempt, Claim, End, Failure, Fault, Halt, Obstacle, RingCount, Skip, Statement,
+    Account, Attempt, Claim, End, Failure, Fault, Halt, MessageObstacle, RingCount, Skip, Statement,
 };
 
 /// Something that decided a result.
@@ -50,7 +50,7 @@ fn is_only_late(claim: &Claim) -> bool {
         || matches!(
             claim,
             Claim::Faulty { why: Fault::Slow, .. }
-                | Claim::Undelivered { why: Obstacle::Late { .. }, .. }
+                | Claim::Undelivered { why: MessageObstacle::Late { .. }, .. }
                 // A paused node goes on with its request when it resumes.
                 | Claim::Halted { why: Halt::Paused, .. }
         )
@@ -263,15 +263,24 @@ impl Account {
                 Some(past.fault(by, node, proof).or_else(|| past.fault(by, node, asked))?.proof)
             }
             Claim::Undelivered { kind, from, to, ref why } => match (why, to) {
-                (Obstacle::Down | Obstacle::Cut | Obstacle::Paused | Obstacle::Stalled, _) => {
-                    Some(proof)
-                }
-                (Obstacle::Lost(Loss::Cut), _) => past.block((from, to), true, proof),
                 (
-                    Obstacle::Lost(Loss::ReceiverDown) | Obstacle::Fetching { .. },
+                    MessageObstacle::Down
+                    | MessageObstacle::Cut
+                    | MessageObstacle::Paused
+                    | MessageObstacle::Stalled,
+                    _,
+                ) => Some(proof),
+                (MessageObstacle::Lost(Loss::Cut), _) => past.block((from, to), true, proof),
+                (
+                    MessageObstacle::Lost(Loss::ReceiverDown) | MessageObstacle::Fetching { .. },
                     Endpoint::Node(to),
                 ) => past.crash(to, proof),
-                (Obstacle::Lost(Loss::Taken) | Obstacle::Held | Obstacle::Late { .. }, _) => {
+                (
+                    MessageObstacle::Lost(Loss::Taken)
+                    | MessageObstacle::Held
+                    | MessageObstacle::Late { .. },
+                    _,
+                ) => {
                     let message = MessageRef { kind, request: self.started.request, from, to };
                     self.tampering(past, message, statement.at)
                 }

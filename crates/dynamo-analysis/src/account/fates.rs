@@ -8,7 +8,7 @@ use dynamo_sim::trace::EventId;
 
 use super::past::Past;
 use super::progress::is_pending;
-use super::{Account, Attempt, Claim, Halt, Job, Obstacle, Skip, Statement, Transit};
+use super::{Account, Attempt, Claim, Halt, Job, MessageObstacle, Skip, Statement, Transit};
 
 /// Whether a message carries the request itself.
 pub(super) fn is_request(kind: MessageKind) -> bool {
@@ -52,34 +52,34 @@ impl Past<'_> {
         Some((fenced?, kept))
     }
 
-    fn fetching(self, to: Endpoint, at: EventId) -> Option<(Obstacle, EventId)> {
+    fn fetching(self, to: Endpoint, at: EventId) -> Option<(MessageObstacle, EventId)> {
         let since = self.fetch(node(to)?, at)?;
         let (awaited, change) = self.awaited(node(to)?, since, at);
-        Some((Obstacle::Fetching { awaited, change }, since))
+        Some((MessageObstacle::Fetching { awaited, change }, since))
     }
 
     /// What keeps a message that is in flight from arriving.
-    fn obstacle(self, transit: &Transit, at: EventId) -> (Obstacle, EventId) {
+    fn obstacle(self, transit: &Transit, at: EventId) -> (MessageObstacle, EventId) {
         let Transit { name: MessageName { from, to, .. }, dues, .. } = transit;
         let (due, due_record) = *dues.iter().rfind(|(_, record)| *record < at).unwrap_or(&dues[0]);
         let (link, is_due) = ((*from, *to), due <= self.time(at));
-        let with = |obstacle: Obstacle| move |proof| (obstacle, proof);
+        let with = |obstacle: MessageObstacle| move |proof| (obstacle, proof);
         let down = node(*to).filter(|to| self.started(*to, at).is_none());
         let waiting = || {
             let pause =
-                node(*to).and_then(|to| self.pause(to, due, at)).map(with(Obstacle::Paused));
-            let stall = || self.block(link, false, at).map(with(Obstacle::Stalled));
+                node(*to).and_then(|to| self.pause(to, due, at)).map(with(MessageObstacle::Paused));
+            let stall = || self.block(link, false, at).map(with(MessageObstacle::Stalled));
             pause.or_else(|| self.fetching(*to, at)).or_else(stall)
         };
         let mut ends = [*from, *to].into_iter().filter_map(node);
         is_held(due)
-            .then_some((Obstacle::Held, due_record))
+            .then_some((MessageObstacle::Held, due_record))
             .or_else(|| is_due.then(waiting)?)
-            .or_else(|| self.crash(down?, at).map(with(Obstacle::Down)))
-            .or_else(|| self.block(link, true, at).map(with(Obstacle::Cut)))
+            .or_else(|| self.crash(down?, at).map(with(MessageObstacle::Down)))
+            .or_else(|| self.block(link, true, at).map(with(MessageObstacle::Cut)))
             .unwrap_or_else(|| {
                 let slow = ends.find(|end| self.slowdown(*end, transit.original).is_some());
-                (Obstacle::Late { slow }, transit.sent)
+                (MessageObstacle::Late { slow }, transit.sent)
             })
     }
 
@@ -125,14 +125,17 @@ impl Account {
         let in_flight = copies.find(|copy| copy.end.is_none_or(|(end, _)| end >= at));
         let (at, (why, proof)) = match (self.arrival(message, at), in_flight) {
             (Some(arrived), _) => {
-                let fence =
-                    || past.fence(&message.name, arrived).map(|it| (Obstacle::Fenced(it.0), it.1));
+                let fence = || {
+                    past.fence(&message.name, arrived)
+                        .map(|it| (MessageObstacle::Fenced(it.0), it.1))
+                };
                 (arrived, past.fetching(to, arrived).or_else(fence)?)
             }
             (None, Some(copy)) => (at, past.obstacle(copy, at)),
-            (None, None) => {
-                (at, message.end.and_then(|(lost, why)| Some((Obstacle::Lost(why?), lost)))?)
-            }
+            (None, None) => (
+                at,
+                message.end.and_then(|(lost, why)| Some((MessageObstacle::Lost(why?), lost)))?,
+            ),
         };
         Some(Statement { claim: Claim::Undelivered { kind, from, to, why }, proof, at })
     }

@@ -10,7 +10,7 @@ use dynamo_sim::trace::{EventId, Loss, Trace};
 
 use super::past::Past;
 use super::tally::Tally;
-use super::{Account, Claim, Failure, Fault, Halt, Obstacle, Skip, Statement};
+use super::{Account, Claim, Failure, Fault, Halt, MessageObstacle, Skip, Statement};
 
 impl Past<'_> {
     /// What keeps a node from serving an endpoint.
@@ -37,16 +37,16 @@ impl Past<'_> {
             Claim::Halted { node, why: Halt::DiskBusy } => {
                 self.fault(node.into(), node, symptom.at)
             }
-            Claim::Undelivered { why: Obstacle::Late { slow: Some(node) }, .. } => self
+            Claim::Undelivered { why: MessageObstacle::Late { slow: Some(node) }, .. } => self
                 .fault(node.into(), node, symptom.proof)
                 .filter(|fault| matches!(fault.claim, Claim::Faulty { why: Fault::Slow, .. })),
             Claim::Undelivered { kind, from, to: Endpoint::Node(node), ref why } => match why {
                 // The receiver of a reply is the coordinator, which the text is not about.
                 _ if !super::fates::is_outbound(kind) => None,
-                Obstacle::Lost(Loss::ReceiverDown | Loss::Cut) => {
+                MessageObstacle::Lost(Loss::ReceiverDown | Loss::Cut) => {
                     self.fault(from, node, symptom.proof)
                 }
-                Obstacle::Down | Obstacle::Cut => self.fault(from, node, symptom.at),
+                MessageObstacle::Down | MessageObstacle::Cut => self.fault(from, node, symptom.at),
                 _ => None,
             },
             _ => None,

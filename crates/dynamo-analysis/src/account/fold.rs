@@ -43,14 +43,14 @@ pub(super) fn read(
 pub(super) fn request_of(fact: &Fact) -> Option<RequestId> {
     match fact {
         Fact::Coordinates { request, .. }
-        | Fact::HandsOn { request, .. }
-        | Fact::Chooses { request, .. }
-        | Fact::StandsIn { request, .. }
-        | Fact::Refuses { request, .. }
+        | Fact::Forwarded { request, .. }
+        | Fact::CoordinatorChosen { request, .. }
+        | Fact::FallbackChosen { request, .. }
+        | Fact::RequestRejected { request, .. }
         | Fact::QuorumMet { request, .. }
-        | Fact::NothingThere { request, .. }
+        | Fact::NotFound { request, .. }
         | Fact::QuorumMissed { request, .. }
-        | Fact::OutOfReach { request, .. } => Some(*request),
+        | Fact::QuorumUnreachable { request, .. } => Some(*request),
         _ => None,
     }
 }
@@ -147,7 +147,7 @@ impl Fold<'_> {
             event => {
                 let (by, fact) = event.fact().filter(|it| request_of(it.1) == Some(request))?;
                 match fact {
-                    Fact::HandsOn { .. } | Fact::Chooses { .. } => turns.push(id),
+                    Fact::Forwarded { .. } | Fact::CoordinatorChosen { .. } => turns.push(id),
                     _ => _ = self.decide(id, record.cause, by, fact),
                 }
             }
@@ -164,7 +164,7 @@ impl Fold<'_> {
     ) -> Option<()> {
         let Account { started, attempts, .. } = &mut self.account;
         let is_open = attempt_of(attempts, by).is_some_and(|attempt| attempt.end.is_none());
-        if !is_open && matches!(fact, Fact::Coordinates { .. } | Fact::Refuses { .. }) {
+        if !is_open && matches!(fact, Fact::Coordinates { .. } | Fact::RequestRejected { .. }) {
             let (contacts, tallies, end) = Default::default();
             let is_exact = self.past.is_some();
             attempts.push(Attempt {
@@ -178,7 +178,9 @@ impl Fold<'_> {
             });
         }
         let attempt = match fact {
-            Fact::Coordinates { .. } | Fact::Refuses { .. } if !is_open => attempts.last_mut()?,
+            Fact::Coordinates { .. } | Fact::RequestRejected { .. } if !is_open => {
+                attempts.last_mut()?
+            }
             _ => attempt_of(attempts, by)?,
         };
         let shortfall =
@@ -189,7 +191,7 @@ impl Fold<'_> {
                 attempt.step = step;
                 return self.plan(id, by, replicas);
             }
-            Fact::StandsIn { fallback, missing, .. } => {
+            Fact::FallbackChosen { fallback, missing, .. } => {
                 let slot = Replica { node: *fallback, role: Role::Fallback { missing: *missing } };
                 attempt.ask(id, slot);
                 attempt.step = step;
@@ -199,11 +201,11 @@ impl Fold<'_> {
                 }
                 return None;
             }
-            Fact::Refuses { why, .. } => (End::Rejected(*why), true),
+            Fact::RequestRejected { why, .. } => (End::Rejected(*why), true),
             Fact::QuorumMet { .. } => (End::Met, shortfall().is_none()),
-            Fact::NothingThere { .. } => (End::NotFound, true),
+            Fact::NotFound { .. } => (End::NotFound, true),
             Fact::QuorumMissed { answers, needed, .. }
-            | Fact::OutOfReach { answers, needed, .. } => {
+            | Fact::QuorumUnreachable { answers, needed, .. } => {
                 (End::Missed, shortfall() == Some((*answers, *needed)))
             }
             _ => return None,

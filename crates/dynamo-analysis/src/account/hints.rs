@@ -8,7 +8,7 @@ use dynamo_sim::trace::{EventId, Trace};
 use super::faults::in_order;
 use super::past::Past;
 use super::tally::Tally;
-use super::{Account, Attempt, Claim, Contact, End, Obstacle, Statement};
+use super::{Account, Attempt, Claim, Contact, End, MessageObstacle, Statement};
 
 /// Primaries that neither have a successful put nor a hint for it.
 #[derive(Clone, Debug)]
@@ -92,7 +92,7 @@ impl Account {
             };
             let is_in_flight = matches!(
                 symptom.claim,
-                Claim::Undelivered { why: Obstacle::Down | Obstacle::Cut, .. }
+                Claim::Undelivered { why: MessageObstacle::Down | MessageObstacle::Cut, .. }
             );
             past.root(&symptom)
                 .filter(|fault| fault.claim.is_obvious())

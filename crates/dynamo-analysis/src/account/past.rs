@@ -194,7 +194,7 @@ impl<'a> Past<'a> {
 
     /// The record since which an endpoint suspects a node.
     pub(crate) fn suspicion(self, by: Endpoint, node: NodeId, at: EventId) -> Option<EventId> {
-        let sets = |event: &TraceEvent| Some(matches!(event.fact()?.1, Fact::SeemsDown { .. }));
+        let sets = |event: &TraceEvent| Some(matches!(event.fact()?.1, Fact::Suspected { .. }));
         let since = self.state(Topic::Suspicion(by, node), at, &sets)?;
         match by {
             Endpoint::Node(by) => (self.crash(by, at) < Some(since)).then_some(since),
@@ -247,7 +247,7 @@ impl<'a> Past<'a> {
     pub(crate) fn ring_source(self, client: Endpoint, at: EventId) -> Option<(NodeId, EventId)> {
         let (_, record) = self.trace.last_about(Topic::Ring(client), at, &|_| true)?;
         match (record.event.fact()?.1, &self.trace.get(record.cause?)?.event) {
-            (Fact::LearnsRing { from, .. }, TraceEvent::MessageArrived { sent }) => {
+            (Fact::RingReceived { from, .. }, TraceEvent::MessageArrived { sent }) => {
                 Some((*from, *sent))
             }
             _ => None,

@@ -7,13 +7,13 @@ use dynamo_sim::trace::{EventId, Trace};
 use super::fates::{is_outbound, is_request};
 use super::past::Past;
 use super::tally::Tally;
-use super::{Account, Attempt, Claim, End, Forwarding, Halt, Obstacle, Statement};
+use super::{Account, Attempt, Claim, End, Forwarding, Halt, MessageObstacle, Statement};
 
 /// Whether a claim only says that something takes its normal time.
 pub(super) fn is_pending(claim: &Claim) -> bool {
     matches!(
         claim,
-        Claim::Undelivered { why: Obstacle::Late { slow: None }, .. }
+        Claim::Undelivered { why: MessageObstacle::Late { slow: None }, .. }
             | Claim::Halted { why: Halt::DiskBusy, .. }
     )
 }

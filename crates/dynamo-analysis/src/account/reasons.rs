@@ -9,7 +9,7 @@ use dynamo_sim::trace::{Doubt, Ended, EventId, Loss, Trace};
 
 use super::fates::{halted, is_request, is_response};
 use super::past::Past;
-use super::{Account, Attempt, Claim, End, Halt, Obstacle, Statement, Transit};
+use super::{Account, Attempt, Claim, End, Halt, MessageObstacle, Statement, Transit};
 
 /// Why a request failed, or has an unknown outcome.
 #[derive(Clone, Debug, Default)]
@@ -148,7 +148,7 @@ impl Account {
         };
         let is_all_down = matches!(
             fate.claim,
-            Claim::Undelivered { why: Obstacle::Lost(Loss::ReceiverDown), .. }
+            Claim::Undelivered { why: MessageObstacle::Lost(Loss::ReceiverDown), .. }
         ) && is_request(name.kind)
             && past.view.nodes.keys().all(|node| past.started(*node, fate.proof).is_none());
         let mut all = Vec::new();

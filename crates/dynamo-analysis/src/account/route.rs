@@ -31,8 +31,8 @@ impl Account {
         let record = past.trace.get(at)?;
         let known = |claim| Statement { claim, proof: at, at };
         let (by, to, choice) = match &record.event {
-            TraceEvent::Noted { node, fact: Fact::HandsOn { to, .. } } => (*node, *to, None),
-            TraceEvent::Noted { node, fact: Fact::Chooses { to, choice, .. } } => {
+            TraceEvent::Noted { node, fact: Fact::Forwarded { to, .. } } => (*node, *to, None),
+            TraceEvent::Noted { node, fact: Fact::CoordinatorChosen { to, choice, .. } } => {
                 (*node, *to, Some(*choice))
             }
             TraceEvent::OperationRetried { via, .. } => {

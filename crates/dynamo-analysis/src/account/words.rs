@@ -13,8 +13,8 @@ use dynamo_sim::trace::{Access, Loss};
 use dynamo_sim::{View, english};
 
 use super::{
-    Account, Claim, Detour, Discount, Failure, Fault, Halt, Obstacle, RingCount, Skip, Statement,
-    Unhinted,
+    Account, Claim, Detour, Discount, Failure, Fault, Halt, MessageObstacle, RingCount, Skip,
+    Statement, Unhinted,
 };
 use crate::account::refusals::{
     BAD_CONTEXT_AHEAD, BAD_CONTEXT_DAMAGED, BAD_CONTEXT_OTHER_KEY, NO_ROOM, too_few_answers,
@@ -275,42 +275,53 @@ impl Words<'_> {
                     false => format!("{sender}’s {what}"),
                 };
                 match (why, *to) {
-                    (Obstacle::Lost(Loss::ReceiverDown) | Obstacle::Down, Endpoint::Node(node)) => {
+                    (
+                        MessageObstacle::Lost(Loss::ReceiverDown) | MessageObstacle::Down,
+                        Endpoint::Node(node),
+                    ) => {
                         return Some(Clause::State(node, "down"));
                     }
-                    (Obstacle::Paused, Endpoint::Node(node)) => {
+                    (MessageObstacle::Paused, Endpoint::Node(node)) => {
                         return Some(Clause::State(node, "paused"));
                     }
-                    (Obstacle::Lost(Loss::Cut) | Obstacle::Cut, Endpoint::Node(node))
-                        if is_to_replica =>
-                    {
+                    (
+                        MessageObstacle::Lost(Loss::Cut) | MessageObstacle::Cut,
+                        Endpoint::Node(node),
+                    ) if is_to_replica => {
                         return Some(Clause::State(node, self.state(node, Fault::Cut(*from))));
                     }
-                    (Obstacle::Lost(Loss::Cut) | Obstacle::Cut, _)
+                    (MessageObstacle::Lost(Loss::Cut) | MessageObstacle::Cut, _)
                         if self.is_one_way(*from, *to) =>
                     {
                         format!("a one-way link blocked {message}")
                     }
-                    (Obstacle::Lost(Loss::Cut) | Obstacle::Cut, _) => {
+                    (MessageObstacle::Lost(Loss::Cut) | MessageObstacle::Cut, _) => {
                         format!("the partition blocked {message}")
                     }
-                    (Obstacle::Lost(Loss::Corrupt), _) => format!("{message} was corrupted"),
-                    (Obstacle::Lost(_) | Obstacle::Down, _) => format!("{message} was lost"),
-                    (Obstacle::Held | Obstacle::Stalled | Obstacle::Paused, _) => {
+                    (MessageObstacle::Lost(Loss::Corrupt), _) => format!("{message} was corrupted"),
+                    (MessageObstacle::Lost(_) | MessageObstacle::Down, _) => {
+                        format!("{message} was lost")
+                    }
+                    (
+                        MessageObstacle::Held | MessageObstacle::Stalled | MessageObstacle::Paused,
+                        _,
+                    ) => {
                         format!("{message} was held")
                     }
-                    (Obstacle::Fetching { awaited, change }, _) => {
+                    (MessageObstacle::Fetching { awaited, change }, _) => {
                         self.fetching(&receiver, awaited, change.as_ref())
                     }
-                    (Obstacle::Fenced(node), _) => return Some(Clause::State(*node, "fenced")),
-                    (Obstacle::Late { slow: Some(node) }, _) => {
+                    (MessageObstacle::Fenced(node), _) => {
+                        return Some(Clause::State(*node, "fenced"));
+                    }
+                    (MessageObstacle::Late { slow: Some(node) }, _) => {
                         match (is_outbound, *from == (*node).into()) {
                             (true, true) => format!("{sender} was slow to reach {receiver}"),
                             (false, false) => format!("{receiver} was slow to hear from {sender}"),
                             _ => return Some(Clause::State(*node, self.state(*node, Fault::Slow))),
                         }
                     }
-                    (Obstacle::Late { slow: None }, _) => format!("{message} was late"),
+                    (MessageObstacle::Late { slow: None }, _) => format!("{message} was late"),
                 }
             }
             Claim::Altered { kind, to, .. } => {

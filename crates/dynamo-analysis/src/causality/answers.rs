@@ -4,7 +4,7 @@ use dynamo_core::{Endpoint, NodeId, RequestId};
 use dynamo_sim::TraceEvent;
 use dynamo_sim::trace::EventId;
 
-use super::chain::{Chain, Role};
+use super::chain::{Chain, ChainRole};
 use crate::account::{Account, Attempt};
 
 impl Chain<'_> {
@@ -15,7 +15,7 @@ impl Chain<'_> {
         let Some(attempt) = account.attempts.iter().rfind(|it| it.coordinator == by) else {
             return;
         };
-        let role = if account.is_get() { Role::Answered } else { Role::Cause };
+        let role = if account.is_get() { ChainRole::Answered } else { ChainRole::Cause };
         for (node, answer) in self.responses(attempt) {
             let is_own = by == node.into();
             let messages = if is_own { Vec::new() } else { self.messages_of_answer(answer) };

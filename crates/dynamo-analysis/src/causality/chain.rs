@@ -9,18 +9,18 @@ pub const MAX_STEPS: usize = 14;
 
 /// One step of an explanation.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Step {
+pub struct ChainStep {
     /// The event.
     pub id: EventId,
     /// What it has to do with the outcome.
-    pub role: Role,
+    pub role: ChainRole,
     /// The messages between it and the next step.
     pub messages: Vec<EventId>,
 }
 
 /// What an event has to do with the outcome.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Role {
+pub enum ChainRole {
     /// It is a cause.
     Cause,
     /// A replica answered with all that it held.
@@ -47,7 +47,7 @@ pub(super) struct Chain<'a> {
     /// Records from here on are no causes.
     pub end: usize,
     /// In the order of time.
-    pub steps: Vec<Step>,
+    pub steps: Vec<ChainStep>,
     /// The events from which causes were already followed.
     pub followed: Vec<EventId>,
     /// Causes that stay when the explanation is shortened.
@@ -56,10 +56,10 @@ pub(super) struct Chain<'a> {
 
 impl<'a> Chain<'a> {
     /// Adds a step, or messages to a step that is there.
-    pub(crate) fn add(&mut self, id: EventId, role: Role, messages: &[EventId]) {
+    pub(crate) fn add(&mut self, id: EventId, role: ChainRole, messages: &[EventId]) {
         let at = self.steps.partition_point(|step| step.id < id);
         if self.steps.get(at).is_none_or(|step| step.id != id) {
-            self.steps.insert(at, Step { id, role, messages: Vec::new() });
+            self.steps.insert(at, ChainStep { id, role, messages: Vec::new() });
         }
         let step = &mut self.steps[at];
         for message in messages.iter().filter(|message| **message != id) {
@@ -71,9 +71,9 @@ impl<'a> Chain<'a> {
 
     /// Adds the event in question.
     pub(crate) fn outcome(&mut self, id: EventId) {
-        self.add(id, Role::Outcome, &[]);
+        self.add(id, ChainRole::Outcome, &[]);
         if let Some(step) = self.steps.iter_mut().find(|step| step.id == id) {
-            step.role = Role::Outcome;
+            step.role = ChainRole::Outcome;
         }
     }
 
@@ -101,7 +101,7 @@ impl<'a> Chain<'a> {
     }
 
     /// The steps in the order of time. If there are too many, the least important are left out.
-    pub(crate) fn shortened(mut self) -> Vec<Step> {
+    pub(crate) fn shortened(mut self) -> Vec<ChainStep> {
         while self.steps.len() > MAX_STEPS {
             let least = self.steps.iter().min_by_key(|step| (self.importance(step), step.id));
             let Some(id) = least.map(|step| step.id) else { break };
@@ -110,18 +110,18 @@ impl<'a> Chain<'a> {
         self.steps
     }
 
-    fn importance(&self, step: &Step) -> u8 {
+    fn importance(&self, step: &ChainStep) -> u8 {
         match (&step.role, self.trace.get(step.id).map(|record| &record.event)) {
-            (Role::Outcome, _) => 9,
+            (ChainRole::Outcome, _) => 9,
             _ if self.essential.contains(&step.id) => 8,
-            (Role::Missed { .. } | Role::Unseen { .. }, _) => 8,
-            (Role::UnderWay, _) | (_, Some(TraceEvent::MessageLost { .. })) => 5,
+            (ChainRole::Missed { .. } | ChainRole::Unseen { .. }, _) => 8,
+            (ChainRole::UnderWay, _) | (_, Some(TraceEvent::MessageLost { .. })) => 5,
             (_, Some(TraceEvent::NodeCrashed { .. } | TraceEvent::CommandApplied { .. })) => 7,
             (_, Some(TraceEvent::OperationStarted(_))) => 6,
-            (Role::Answered, _) => 4,
+            (ChainRole::Answered, _) => 4,
             (_, Some(TraceEvent::Noted { fact: Fact::Coordinates { .. }, .. })) => 1,
             (_, Some(TraceEvent::DiskCompleted { .. })) => 2,
-            (Role::Cause, _) => 3,
+            (ChainRole::Cause, _) => 3,
         }
     }
 }

@@ -85,7 +85,7 @@ pub(super) fn is_step_of_repair(message: &Message) -> bool {
 fn explains(fact: &Fact, to: Endpoint, subject: &Subject, message: &Message) -> bool {
     let Subject::Request(about) = subject else {
         return match fact {
-            Fact::HintOffered { owner, key } => {
+            Fact::HintSent { owner, key } => {
                 to == Endpoint::Node(*owner) && message.key() == Some(key)
             }
             _ => false,
@@ -95,16 +95,17 @@ fn explains(fact: &Fact, to: Endpoint, subject: &Subject, message: &Message) -> 
     match fact {
         Fact::QuorumMet { request, .. }
         | Fact::QuorumMissed { request, .. }
-        | Fact::OutOfReach { request, .. }
-        | Fact::NothingThere { request, .. }
-        | Fact::AnswersAgain { request }
-        | Fact::Refuses { request, .. }
+        | Fact::QuorumUnreachable { request, .. }
+        | Fact::NotFound { request, .. }
+        | Fact::ResponseResent { request }
+        | Fact::RequestRejected { request, .. }
         | Fact::Conflict { request, .. } => is_reply && request == about,
-        Fact::StandsIn { request, fallback, .. } => {
+        Fact::FallbackChosen { request, fallback, .. } => {
             request == about && to == Endpoint::Node(*fallback)
         }
         Fact::ReadRepair { request, node, .. } => request == about && to == Endpoint::Node(*node),
-        Fact::HandsOn { request, to: other } | Fact::Chooses { request, to: other, .. } => {
+        Fact::Forwarded { request, to: other }
+        | Fact::CoordinatorChosen { request, to: other, .. } => {
             request == about && to == Endpoint::Node(*other)
         }
         _ => false,

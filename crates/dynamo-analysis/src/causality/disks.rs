@@ -4,7 +4,7 @@
 use dynamo_sim::TraceEvent;
 use dynamo_sim::trace::EventId;
 
-use super::chain::{Chain, Role};
+use super::chain::{Chain, ChainRole};
 
 /// The most slots whose loss is explained.
 const MOST_SLOTS: usize = 3;
@@ -26,7 +26,7 @@ impl Chain<'_> {
                 _ => None,
             });
             let all: Vec<EventId> = stored.chain(lost).collect();
-            all.into_iter().for_each(|other| self.add(other, Role::Cause, &[]));
+            all.into_iter().for_each(|other| self.add(other, ChainRole::Cause, &[]));
         }
     }
 }

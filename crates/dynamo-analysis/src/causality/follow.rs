@@ -5,7 +5,7 @@ use dynamo_core::{Endpoint, Fact, Key, NodeId, Outcome};
 use dynamo_sim::TraceEvent;
 use dynamo_sim::trace::{EventId, Record};
 
-use super::chain::{Chain, Role};
+use super::chain::{Chain, ChainRole};
 use super::decisions::is_step_of_repair;
 
 impl Chain<'_> {
@@ -25,14 +25,14 @@ impl Chain<'_> {
                 TraceEvent::MessageSent { message, .. } => {
                     messages.push(id);
                     if is_step_of_repair(message) {
-                        self.add(id, Role::Cause, &[]);
+                        self.add(id, ChainRole::Cause, &[]);
                     }
                     self.reason(id, record).or(record.cause)
                 }
                 TraceEvent::DiskAnswered { completed, .. } => Some(*completed),
                 TraceEvent::DiskCompleted { asked, outcome, .. } => {
                     if matches!(outcome, Outcome::Updated { .. } | Outcome::Merged { .. }) {
-                        self.add(id, Role::Cause, &std::mem::take(&mut messages));
+                        self.add(id, ChainRole::Cause, &std::mem::take(&mut messages));
                     }
                     Some(*asked)
                 }
@@ -47,39 +47,39 @@ impl Chain<'_> {
                 }
                 TraceEvent::TimerArmed { .. } | TraceEvent::TimerDisarmed { .. } => record.cause,
                 TraceEvent::Noted { node, fact } => {
-                    self.add(id, Role::Cause, &std::mem::take(&mut messages));
+                    self.add(id, ChainRole::Cause, &std::mem::take(&mut messages));
                     self.fact(id, (*node).into(), fact, record.cause)
                 }
                 TraceEvent::ClientNoted { client, fact } => {
-                    self.add(id, Role::Cause, &std::mem::take(&mut messages));
+                    self.add(id, ChainRole::Cause, &std::mem::take(&mut messages));
                     self.fact(id, (*client).into(), fact, record.cause)
                 }
                 TraceEvent::OperationStarted(_) => {
-                    self.add(id, Role::Cause, &std::mem::take(&mut messages));
+                    self.add(id, ChainRole::Cause, &std::mem::take(&mut messages));
                     None
                 }
                 TraceEvent::OperationEnded { request, ended } => {
-                    self.add(id, Role::Cause, &std::mem::take(&mut messages));
+                    self.add(id, ChainRole::Cause, &std::mem::take(&mut messages));
                     self.end_of_operation(id, *request, ended);
                     record.cause
                 }
                 TraceEvent::MessageLost { sent, .. } => {
-                    self.add(id, Role::Cause, &[*sent]);
+                    self.add(id, ChainRole::Cause, &[*sent]);
                     self.cause_of_loss(id);
                     Some(*sent)
                 }
                 // A crash tells of its command.
                 TraceEvent::NodeCrashed { .. } => {
-                    self.add(id, Role::Cause, &[]);
+                    self.add(id, ChainRole::Cause, &[]);
                     None
                 }
                 TraceEvent::NodeStarted { .. } | TraceEvent::DiskChanged { .. } => {
-                    self.add(id, Role::Cause, &[]);
+                    self.add(id, ChainRole::Cause, &[]);
                     record.cause.filter(|_| matches!(record.event, TraceEvent::DiskChanged { .. }))
                 }
                 TraceEvent::CommandApplied { command, .. } => {
                     if !command.is_told_by_its_effects() {
-                        self.add(id, Role::Cause, &[]);
+                        self.add(id, ChainRole::Cause, &[]);
                     }
                     record.cause
                 }
@@ -88,7 +88,7 @@ impl Chain<'_> {
                 | TraceEvent::MessageDelayed { .. }
                 | TraceEvent::MessageAltered { .. }
                 | TraceEvent::DiskRecovered { .. } => {
-                    self.add(id, Role::Cause, &[]);
+                    self.add(id, ChainRole::Cause, &[]);
                     record.cause
                 }
                 TraceEvent::ClientTimerFired { .. } => None,
@@ -106,22 +106,22 @@ impl Chain<'_> {
     ) -> Option<EventId> {
         match fact {
             Fact::QuorumMet { request, .. }
-            | Fact::NothingThere { request, .. }
+            | Fact::NotFound { request, .. }
             | Fact::Conflict { request, .. }
             | Fact::ReadRepair { request, .. } => {
                 self.answers(id, by, *request);
                 self.coordinates(id, by, *request)
             }
-            Fact::QuorumMissed { request, .. } | Fact::OutOfReach { request, .. } => {
+            Fact::QuorumMissed { request, .. } | Fact::QuorumUnreachable { request, .. } => {
                 self.answers(id, by, *request);
                 self.silences(id, by, *request);
                 self.coordinates(id, by, *request)
             }
-            Fact::Refuses { .. } => {
+            Fact::RequestRejected { .. } => {
                 self.suspicions(id, by, None);
                 cause
             }
-            Fact::StandsIn { missing, request, .. } => {
+            Fact::FallbackChosen { missing, request, .. } => {
                 self.suspicions(id, by, Some(*missing));
                 self.coordinates(id, by, *request)
             }
@@ -131,18 +131,18 @@ impl Chain<'_> {
                 }
                 cause
             }
-            Fact::SeemsDown { node, because } => {
+            Fact::Suspected { node, because } => {
                 self.silence(id, by, *node, because);
                 match because {
                     Subject::Request(request) => self.coordinates(id, by, *request),
                     Subject::Task(_) | Subject::Poll(_) => None,
                 }
             }
-            Fact::LeavesBehind { request, primary, .. } => {
+            Fact::WriteMissed { request, primary, .. } => {
                 self.silence(id, by, *primary, &Subject::Request(*request));
                 self.coordinates(id, by, *request)
             }
-            Fact::HintOffered { owner, key } => {
+            Fact::HintSent { owner, key } => {
                 self.stored_hint(id, by, *owner, key);
                 None
             }
@@ -162,7 +162,7 @@ impl Chain<'_> {
                 continue;
             }
             match fact {
-                Fact::SeemsUp { node } if *node == owner => {
+                Fact::SuspicionCleared { node } if *node == owner => {
                     is_back = is_back.or(Some(other));
                 }
                 Fact::HintKept { owner: whose, key: of } if *whose == owner && of == key => {
@@ -173,7 +173,7 @@ impl Chain<'_> {
             }
         }
         if let Some(up) = is_back {
-            self.add(up, Role::Cause, &[]);
+            self.add(up, ChainRole::Cause, &[]);
         }
         // The restart of the owner may be known before the keeper notices it.
         let started = self.before(id).find(|(_, record)| {
@@ -182,7 +182,7 @@ impl Chain<'_> {
         if let (Some((started, _)), Some(kept)) = (started, kept)
             && started > kept
         {
-            self.add(started, Role::Cause, &[]);
+            self.add(started, ChainRole::Cause, &[]);
         }
         if let Some(kept) = kept {
             self.follow(kept);

@@ -5,7 +5,7 @@ use dynamo_core::{Fact, Key, NodeId, Operation, Outcome, RequestId, Slot, Store,
 use dynamo_sim::TraceEvent;
 use dynamo_sim::trace::{Access, Ended, EventId, Started};
 
-use super::chain::{Chain, Role};
+use super::chain::{Chain, ChainRole};
 
 /// The most missing puts that are explained.
 pub(super) const MOST_MISSING: usize = 2;
@@ -69,7 +69,7 @@ impl<'a> Chain<'a> {
         let missing: Vec<(RequestId, EventId)> =
             missing.take(MOST_MISSING).map(|put| (put.request, put.started)).collect();
         for (put, started) in missing {
-            self.add(started, Role::Cause, &[]);
+            self.add(started, ChainRole::Cause, &[]);
             self.why_missing(node, put, end);
             self.hint(node, key, started);
         }

@@ -6,7 +6,7 @@ use dynamo_core::{Endpoint, Fact, NodeId, Operation, Outcome, RequestId, Store};
 use dynamo_sim::TraceEvent;
 use dynamo_sim::trace::{Ended, EventId};
 
-use super::chain::{Chain, Role};
+use super::chain::{Chain, ChainRole};
 use super::puts::{MOST_MISSING, Put, covered, holds};
 
 /// The most versions whose writers are named.
@@ -16,7 +16,7 @@ impl Chain<'_> {
     /// Adds what the end of an operation rests on beside the answer.
     pub(super) fn end_of_operation(&mut self, id: EventId, request: RequestId, ended: &Ended) {
         let Some((started, as_begun)) = self.started(request) else { return };
-        self.add(started, Role::Cause, &[]);
+        self.add(started, ChainRole::Cause, &[]);
         if let Ended::Found { siblings } = ended {
             let puts = self.puts(&as_begun.key, id);
             let found: Vec<RequestId> = siblings.iter().map(|it| it.request).collect();
@@ -35,7 +35,8 @@ impl Chain<'_> {
             let covered = covered(puts, std::slice::from_ref(&put.request));
             let others: Vec<RequestId> =
                 found.iter().copied().filter(|other| !covered.contains(other)).collect();
-            let role = if others.is_empty() { Role::Cause } else { Role::Unseen { others } };
+            let role =
+                if others.is_empty() { ChainRole::Cause } else { ChainRole::Unseen { others } };
             self.add(put.started, role, &[]);
             self.duplicates(put);
         }
@@ -59,7 +60,7 @@ impl Chain<'_> {
                     fact:
                         Fact::Coordinates { request, .. }
                         | Fact::QuorumMissed { request, .. }
-                        | Fact::SeemsDown { because: Subject::Request(request), .. },
+                        | Fact::Suspected { because: Subject::Request(request), .. },
                     ..
                 }
                 | TraceEvent::OperationRetried { request, .. }
@@ -79,7 +80,7 @@ impl Chain<'_> {
                     let own = matches!(self.trace.operation(*asked),
                         Some(Operation::Update { request, .. }) if *request == put.request);
                     if own && *first_dot.get_or_insert(dot) != dot {
-                        causes.iter().for_each(|cause| self.add(*cause, Role::Cause, &[]));
+                        causes.iter().for_each(|cause| self.add(*cause, ChainRole::Cause, &[]));
                         return self.essential.append(&mut causes);
                     }
                 }
@@ -111,7 +112,7 @@ impl Chain<'_> {
         let answered = attempt.map(|attempt| self.responses(attempt)).unwrap_or_default();
         for put in missed.iter().rev().take(MOST_MISSING) {
             let Some(stored) = put.stored else { continue };
-            self.add(stored, Role::Missed { by: read }, &[]);
+            self.add(stored, ChainRole::Missed { by: read }, &[]);
             for (node, reply) in &answered {
                 self.why_missing(*node, put.request, *reply);
             }
@@ -125,11 +126,11 @@ impl Chain<'_> {
         if let Some(sent) = copy {
             return match self.end_of_message(sent) {
                 Some((lost, false)) => {
-                    self.add(lost, Role::Cause, &[sent]);
+                    self.add(lost, ChainRole::Cause, &[sent]);
                     self.cause_of_loss(lost);
                 }
                 Some((arrived, true)) if arrived < at => self.lost_since(node, at),
-                _ => self.add(sent, Role::UnderWay, &[]),
+                _ => self.add(sent, ChainRole::UnderWay, &[]),
             };
         }
         // Nothing was sent to it, because its coordinator believed that it is down.
@@ -193,7 +194,7 @@ impl Chain<'_> {
             }
         }
         for (id, node) in held.into_iter().take(MOST_MISSING) {
-            self.add(id, Role::Cause, &[]);
+            self.add(id, ChainRole::Cause, &[]);
             self.down_since(at, node);
         }
     }

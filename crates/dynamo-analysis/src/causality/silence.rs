@@ -7,7 +7,7 @@ use dynamo_sim::script::MessageFault;
 use dynamo_sim::trace::{EventId, Loss};
 use dynamo_sim::{Command, TraceEvent};
 
-use super::chain::{Chain, Role};
+use super::chain::{Chain, ChainRole};
 
 /// The most silent nodes that explain one decision.
 const MOST_SILENT: usize = 3;
@@ -74,11 +74,11 @@ impl Chain<'_> {
     pub(super) fn unanswered(&mut self, sent: EventId, node: NodeId) {
         match self.end_of_message(sent) {
             Some((lost, false)) => {
-                self.add(lost, Role::Cause, &[sent]);
+                self.add(lost, ChainRole::Cause, &[sent]);
                 self.cause_of_loss(lost);
             }
             None => {
-                self.add(sent, Role::UnderWay, &[]);
+                self.add(sent, ChainRole::UnderWay, &[]);
                 self.down_since(sent, node);
             }
             Some((arrived, true)) => {
@@ -100,12 +100,12 @@ impl Chain<'_> {
                     }
                     Some((answer, _)) => match self.end_of_message(answer) {
                         Some((lost, false)) => {
-                            self.add(lost, Role::Cause, &[answer]);
+                            self.add(lost, ChainRole::Cause, &[answer]);
                             self.cause_of_loss(lost);
                         }
-                        _ => self.add(answer, Role::UnderWay, &[sent]),
+                        _ => self.add(answer, ChainRole::UnderWay, &[sent]),
                     },
-                    None => self.add(sent, Role::UnderWay, &[]),
+                    None => self.add(sent, ChainRole::UnderWay, &[]),
                 }
             }
         }
@@ -137,8 +137,8 @@ impl Chain<'_> {
                 _ => continue,
             };
             let (node, is_down) = match fact {
-                Fact::SeemsDown { node, .. } => (*node, true),
-                Fact::SeemsUp { node } => (*node, false),
+                Fact::Suspected { node, .. } => (*node, true),
+                Fact::SuspicionCleared { node } => (*node, false),
                 _ => continue,
             };
             if from != by || only.is_some_and(|only| only != node) {

@@ -4,7 +4,7 @@ use dynamo_core::membership::Membership;
 use dynamo_core::{Change, History, NodeId, Store};
 use dynamo_sim::{View, reach};
 
-use super::faults::{NodeFault, Obstacle};
+use super::faults::{NodeFault, StorageObstacle};
 use super::members::has_departed;
 
 /// The change that no node has completed. One that a node has only missed or forgotten is over.
@@ -25,7 +25,7 @@ pub struct Stall {
     /// The nodes that it waits for.
     pub missing: Vec<NodeId>,
     /// The node that cannot send them its keys, and why. Without one, gossip cannot reach them.
-    pub transfer: Option<(NodeId, Obstacle)>,
+    pub transfer: Option<(NodeId, StorageObstacle)>,
 }
 
 impl Stall {
@@ -48,11 +48,11 @@ impl Stall {
         let pending = agreed.agreed()?;
         let mut open = pending.moves.keys().filter(|(giver, _)| !pending.given.contains(giver));
         open.find_map(|&(giver, receiver)| {
-            let obstacle = Obstacle::between(view, giver, receiver)?;
+            let obstacle = StorageObstacle::between(view, giver, receiver)?;
             // A full disk still accepts an empty range.
             let slots = view.nodes.get(&giver)?.disk.keys();
             let mut replicas = slots.filter(|slot| slot.store == Store::Main);
-            let blocks = obstacle != Obstacle::Full
+            let blocks = obstacle != StorageObstacle::Full
                 || replicas.any(|slot| agreed.new_owners(giver, &slot.key).contains(&receiver));
             blocks.then(|| Stall {
                 change: pending.change.clone(),

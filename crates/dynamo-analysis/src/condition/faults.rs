@@ -64,7 +64,7 @@ impl NodeFault {
 
 /// Why one node cannot have another store something.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Obstacle {
+pub enum StorageObstacle {
     /// The receiver is down.
     Down,
     /// It is paused.
@@ -75,28 +75,28 @@ pub enum Obstacle {
     Full,
 }
 
-impl Obstacle {
+impl StorageObstacle {
     /// The first that a write would meet. The sender may be the receiver.
-    pub fn between(view: &View, from: NodeId, to: NodeId) -> Option<Obstacle> {
+    pub fn between(view: &View, from: NodeId, to: NodeId) -> Option<StorageObstacle> {
         let state = view.nodes.get(&to)?;
         if NodeFault::Down.is_on(state) {
-            Some(Obstacle::Down)
+            Some(StorageObstacle::Down)
         } else if NodeFault::Paused.is_on(state) {
-            Some(Obstacle::Paused)
+            Some(StorageObstacle::Paused)
         } else if from != to && !reach::are_linked(&view.links, from.into(), to.into()) {
-            Some(Obstacle::Unreachable)
+            Some(StorageObstacle::Unreachable)
         } else {
-            NodeFault::Full.is_on(state).then_some(Obstacle::Full)
+            NodeFault::Full.is_on(state).then_some(StorageObstacle::Full)
         }
     }
 
     /// What is said of the receiver: `is down`.
     pub fn predicate(self) -> &'static str {
         match self {
-            Obstacle::Down => "is down",
-            Obstacle::Paused => "is paused",
-            Obstacle::Unreachable => "is unreachable",
-            Obstacle::Full => "has a full disk",
+            StorageObstacle::Down => "is down",
+            StorageObstacle::Paused => "is paused",
+            StorageObstacle::Unreachable => "is unreachable",
+            StorageObstacle::Full => "has a full disk",
         }
     }
 }
@@ -105,7 +105,7 @@ impl Obstacle {
 pub(crate) fn has_outage(view: &View) -> bool {
     let mut members = view.ring.members().iter().map(|member| member.node);
     !reach::are_all_open(&view.links)
-        || members.any(|node| Obstacle::between(view, node, node).is_some())
+        || members.any(|node| StorageObstacle::between(view, node, node).is_some())
 }
 
 /// For each link that a script has degraded, the command that restores it.

@@ -25,7 +25,7 @@ pub struct Cost {
 
 /// A stretch of time in which an operation waited for one thing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Wait {
+pub struct WaitingPeriod {
     /// From when.
     pub from: Time,
     /// Until when.
@@ -34,7 +34,7 @@ pub struct Wait {
     pub what: Awaited,
 }
 
-impl Wait {
+impl WaitingPeriod {
     /// How long it took.
     pub fn length(&self) -> Duration {
         self.until.since(self.from)
@@ -83,7 +83,7 @@ pub fn cost(trace: &Trace, view: &RequestView, events: usize) -> Cost {
 
 /// For what an operation waited, from its start to its end: the one chain of causes that leads
 /// from the answer back to the question. Empty while it goes on.
-pub fn waits(trace: &Trace, view: &RequestView) -> Vec<Wait> {
+pub fn waits(trace: &Trace, view: &RequestView) -> Vec<WaitingPeriod> {
     let Some((end, _, event)) = &view.ended else { return Vec::new() };
     let mut waits = Vec::new();
     let mut until = *end;
@@ -94,13 +94,13 @@ pub fn waits(trace: &Trace, view: &RequestView) -> Vec<Wait> {
         let begun = from.and_then(|id| trace.get(id)).map_or(until, |record| record.moment.time);
         let begun = begun.max(view.at);
         if let Some(what) = what.filter(|_| begun < until) {
-            waits.push(Wait { from: begun, until, what });
+            waits.push(WaitingPeriod { from: begun, until, what });
         }
         until = begun;
     }
     if until > view.at {
         let what = Awaited::Patience(view.started.request.client);
-        waits.push(Wait { from: view.at, until, what });
+        waits.push(WaitingPeriod { from: view.at, until, what });
     }
     waits.reverse();
     waits
@@ -135,7 +135,7 @@ fn before(
 }
 
 /// The thing for which an operation waited longest.
-pub fn longest(waits: &[Wait]) -> Option<&Wait> {
+pub fn longest(waits: &[WaitingPeriod]) -> Option<&WaitingPeriod> {
     waits.iter().max_by_key(|wait| wait.length())
 }
 

@@ -56,7 +56,8 @@ impl Exchange {
         let before = begun.iter().rev().filter(|id| (id.0 as usize) < events);
         let (first, mut exchange) = before.copied().find_map(|id| {
             let record = trace.get(id)?;
-            let TraceEvent::Noted { node, fact: Fact::ExchangeBegun { with, .. } } = &record.event
+            let TraceEvent::Noted { node, fact: Fact::AntiEntropyStarted { with, .. } } =
+                &record.event
             else {
                 return None;
             };
@@ -71,7 +72,7 @@ impl Exchange {
                 TraceEvent::MessageSent { name, message, .. } => {
                     exchange.sent.extend(exchange.sent_as(id, at, name, message));
                 }
-                TraceEvent::Noted { node, fact: Fact::ExchangeEnded { end, .. } }
+                TraceEvent::Noted { node, fact: Fact::AntiEntropyEnded { end, .. } }
                     if *node == exchange.by =>
                 {
                     exchange.ended = Some((at, *end));
@@ -148,7 +149,7 @@ mod tests {
         let run = Run::new(script.parse().expect("a script"));
         let trace = run.trace();
         let noted = |it: &(EventId, &dynamo_sim::trace::Record)| match &it.1.event {
-            TraceEvent::Noted { node, fact: Fact::ExchangeBegun { with, .. } } => {
+            TraceEvent::Noted { node, fact: Fact::AntiEntropyStarted { with, .. } } => {
                 Some((it.0, *node, *with))
             }
             _ => None,
@@ -159,7 +160,7 @@ mod tests {
         let mut mended = 0;
         for (id, record) in trace.iter() {
             let TraceEvent::Noted { node, fact } = &record.event else { continue };
-            let Fact::ExchangeEnded { with, end, keys, hashes, bytes } = fact else { continue };
+            let Fact::AntiEntropyEnded { with, end, keys, hashes, bytes } = fact else { continue };
             let events = id.0 as usize + 1;
             let exchange =
                 Exchange::last(trace, &begun, events, [*with, *node]).expect("it began before");

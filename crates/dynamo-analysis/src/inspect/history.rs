@@ -15,7 +15,7 @@ use dynamo_sim::{Time, TraceEvent, View};
 
 /// Versions of a key, each after those that it is newer than.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct History {
+pub struct VersionHistory {
     /// The versions.
     pub versions: Vec<Version>,
     /// How many older ones were left out.
@@ -69,9 +69,9 @@ pub struct Holder {
     pub is_durable: bool,
 }
 
-impl History {
+impl VersionHistory {
     /// The newest versions of a key, at most `most`.
-    pub fn of(trace: &Trace, view: &View, key: &Key, most: usize) -> History {
+    pub fn of(trace: &Trace, view: &View, key: &Key, most: usize) -> VersionHistory {
         let minted = view.minted.get(key).map(|puts| puts.as_slice()).unwrap_or_default();
         let older = minted.len().saturating_sub(most);
         let mut pasts: Vec<Vec<Past<'_>>> = vec![Vec::new(); minted.len() - older];
@@ -103,7 +103,7 @@ impl History {
             });
         }
         set_against(&mut versions, &covers);
-        History { versions, older }
+        VersionHistory { versions, older }
     }
 }
 
@@ -240,7 +240,7 @@ mod tests {
 
     /// `A; B>A held n1 n2; C>A #B`: each version, what it replaced, what it is in conflict with,
     /// who holds it.
-    fn told(history: &History) -> String {
+    fn told(history: &VersionHistory) -> String {
         let name = |at: &usize| letter(history.versions[*at].number);
         let one = |version: &Version| {
             let mut text = letter(version.number);
@@ -255,10 +255,10 @@ mod tests {
         history.versions.iter().map(one).collect::<Vec<_>>().join("; ")
     }
 
-    fn history(script: &str, seconds: u64, most: usize) -> History {
+    fn history(script: &str, seconds: u64, most: usize) -> VersionHistory {
         let run = Run::new(script.parse().expect("a script"));
         let view = run.view_at(Moment::at(Time(seconds * 1_000_000)));
-        History::of(run.trace(), &view, &Key::new("cart").expect("short"), most)
+        VersionHistory::of(run.trace(), &view, &Key::new("cart").expect("short"), most)
     }
 
     const MERGED: &str = "dynamo 1\nsetup nodes=5 n=3 r=2 w=2 seed=7\n\

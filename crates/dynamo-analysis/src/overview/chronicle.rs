@@ -10,7 +10,7 @@ use dynamo_sim::trace::{DiskFault, EventId, Record, Trace};
 use dynamo_sim::{Command, Moment, Time, TraceEvent};
 
 use super::acknowledged::Puts;
-use super::hop::Hop;
+use super::hop::GossipHop;
 use crate::condition::Tombstones;
 
 /// How many records are searched for the message that timed out.
@@ -28,7 +28,7 @@ pub struct Chronicle {
     /// Suspicions and crashes.
     pub(super) suspicions: Vec<Suspicion>,
     /// In the order of their ends. Of the lost ones, only the first to each node is kept.
-    hops: Vec<Hop>,
+    hops: Vec<GossipHop>,
     pub(super) puts: Puts,
     /// The tombstones, and when they were collected.
     pub tombstones: Tombstones,
@@ -117,11 +117,11 @@ impl Chronicle {
                 Fact::ReplicaDropped { key, .. } => {
                     _ = self.work(id, *node, Step::Dropped(*node, key.clone()))
                 }
-                Fact::SeemsUp { node: about } => {
+                Fact::SuspicionCleared { node: about } => {
                     let reply = record.cause.and_then(|it| arrived(trace, it));
                     self.believe(id, [*node, *about], false, reply);
                 }
-                Fact::SeemsDown { node: about, because } => {
+                Fact::Suspected { node: about, because } => {
                     let asked = last_sent(trace, id, [*node, *about], because);
                     self.believe(id, [*node, *about], true, asked);
                 }
@@ -141,7 +141,7 @@ impl Chronicle {
         self.suspicions.push(Suspicion { id, by: nodes[0], about: nodes[1], is_down, message });
     }
 
-    fn lost_hop(&self, trace: &Trace, message: EventId, end: Moment) -> Option<Hop> {
+    fn lost_hop(&self, trace: &Trace, message: EventId, end: Moment) -> Option<GossipHop> {
         let (name, Message::Gossip(_) | Message::History(_)) = trace.message(message)? else {
             return None;
         };
@@ -152,7 +152,7 @@ impl Chronicle {
             return None;
         }
         let start = trace.get(message)?.moment;
-        Some(Hop { stamp, from, to, message, start, end, is_lost: true })
+        Some(GossipHop { stamp, from, to, message, start, end, is_lost: true })
     }
 
     fn store(&mut self, trace: &Trace, id: EventId, end: Moment, node: NodeId, history: &History) {
@@ -168,7 +168,7 @@ impl Chronicle {
                     && let Some(sent) = trace.get(message)
                 {
                     let (stamp, start) = (*stamp, sent.moment);
-                    self.hops.push(Hop {
+                    self.hops.push(GossipHop {
                         stamp,
                         from,
                         to: node,
@@ -255,7 +255,7 @@ impl Chronicle {
     }
 
     /// The hops of all membership changes.
-    pub fn hops(&self) -> &[Hop] {
+    pub fn hops(&self) -> &[GossipHop] {
         &self.hops
     }
 

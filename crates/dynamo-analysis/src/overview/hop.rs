@@ -12,7 +12,7 @@ const MOST_NAMED: usize = 3;
 
 /// A message from a node that knows of a change to one that does not.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Hop {
+pub struct GossipHop {
     /// The change.
     pub stamp: Stamp,
     /// The node that knows.
@@ -29,7 +29,7 @@ pub struct Hop {
     pub is_lost: bool,
 }
 
-impl Hop {
+impl GossipHop {
     /// The caption of more hops than can be named.
     pub const MANY: &str = "The gossip continues.";
 
@@ -39,11 +39,11 @@ impl Hop {
     }
 
     /// Who tells whom in hops that overlap.
-    pub fn caption(view: &View, hops: &[Hop]) -> String {
+    pub fn caption(view: &View, hops: &[GossipHop]) -> String {
         if hops.len() > MOST_NAMED {
-            return Hop::MANY.into();
+            return GossipHop::MANY.into();
         }
-        let sentence = |hop: &Hop| {
+        let sentence = |hop: &GossipHop| {
             let verb = if hop.is_lost { "cannot reach" } else { "tells" };
             let aside = if has_departed(view, hop.from) { ", which has left," } else { "" };
             format!("{}{aside} {verb} {}.", view.name(hop.from), view.name(hop.to))

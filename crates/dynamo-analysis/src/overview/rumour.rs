@@ -7,10 +7,10 @@ use dynamo_sim::trace::{EventId, Trace};
 use dynamo_sim::{Moment, Time, View};
 
 use super::chronicle::{Chronicle, Step, Suspicion, is_among, last_sent};
-use super::hop::Hop;
+use super::hop::GossipHop;
 use crate::condition::{departed, has_departed};
 use crate::gossip::{self, Spread};
-use crate::wait::Wait;
+use crate::wait::TimerWait;
 
 /// The subject of Gossip.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -19,7 +19,7 @@ pub enum Rumour {
     Nothing,
     /// The latest membership change; how each informed node learned of it, in order; and the hops
     /// to the others, which are in flight or were lost to a fault that lasts.
-    Change(Spread, Vec<Telling>, Vec<Hop>),
+    Change(Spread, Vec<Telling>, Vec<GossipHop>),
     /// A node, and what each other running node believes about it.
     Health(NodeId, Vec<Belief>),
 }
@@ -160,14 +160,14 @@ impl Rumour {
     }
 
     /// Whether a timer decides what a node believes about the subject.
-    pub fn depends_on(&self, wait: &Wait) -> bool {
+    pub fn depends_on(&self, wait: &TimerWait) -> bool {
         !wait.is_for_hint()
             && matches!(self, Rumour::Health(about, _) if wait.peers.contains(about))
     }
 }
 
-fn open_hops(chronicle: &Chronicle, view: &View, spread: &Spread) -> Vec<Hop> {
-    let is_open = |hop: &&Hop| {
+fn open_hops(chronicle: &Chronicle, view: &View, spread: &Spread) -> Vec<GossipHop> {
+    let is_open = |hop: &&GossipHop| {
         let is_blocked =
             || hop.is_lost && hop.end <= view.moment && !are_connected(view, hop.from, hop.to);
         hop.stamp == spread.stamp

@@ -6,7 +6,7 @@ use dynamo_sim::trace::{Access, EventId};
 
 use super::Audit;
 use crate::by_request::ByRequest;
-use crate::oracle::{Cause, Change, Oracle, Overruled};
+use crate::oracle::{Oracle, Overruled, StoreCause, StoreChange};
 
 /// An acknowledged write that lost by timestamp.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -60,8 +60,8 @@ pub(super) struct Discards {
 }
 
 impl Discards {
-    pub(crate) fn disk_changed(&mut self, id: EventId, change: &Change, oracle: &Oracle) {
-        let (Cause::Write, Some(winner)) = (change.cause, change.held.iter().next()) else {
+    pub(crate) fn disk_changed(&mut self, id: EventId, change: &StoreChange, oracle: &Oracle) {
+        let (StoreCause::Write, Some(winner)) = (change.cause, change.held.iter().next()) else {
             return;
         };
         if let Some(Access::Put { replaces, .. }) = oracle.operation(*winner).map(|it| &it.access) {

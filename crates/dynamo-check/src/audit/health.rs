@@ -18,7 +18,7 @@ pub const SAMPLE_EVERY: Duration = Duration::millis(100);
 
 /// What a client experienced, the worst last.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Outcome {
+pub enum ClientOutcome {
     /// A write was acknowledged, or a read was not stale.
     Ok,
     /// A read missed the last write acknowledged before it began, or the last of its own client.
@@ -39,7 +39,7 @@ pub struct Response {
     /// How long it had waited.
     pub latency: Duration,
     /// What it got.
-    pub outcome: Outcome,
+    pub outcome: ClientOutcome,
     /// Whether it is a successful read of a key that had been written. Only these can be stale.
     pub could_be_stale: bool,
 }
@@ -155,11 +155,11 @@ impl Health {
         let is_written = self.written.remove(&request);
         let is_stale = self.audit.flag(request, self.audit.records()).is_some_and(|it| it.is_stale);
         let outcome = match completed.latency() {
-            None => Outcome::Failed,
-            Some(_) if is_stale => Outcome::Stale,
-            Some(_) => Outcome::Ok,
+            None => ClientOutcome::Failed,
+            Some(_) if is_stale => ClientOutcome::Stale,
+            Some(_) => ClientOutcome::Ok,
         };
-        let could_be_stale = is_written && is_get && outcome != Outcome::Failed;
+        let could_be_stale = is_written && is_get && outcome != ClientOutcome::Failed;
         let client = request.client;
         self.responses.push(Response { time, event, client, latency, outcome, could_be_stale });
     }

@@ -12,7 +12,7 @@ use crate::activity::Activity;
 use crate::cluster::Cluster;
 use crate::conditions::Conditions;
 use crate::model::{Io, Losses, Requests, Schemes, State, Transitions};
-use crate::oracle::{Cause, Change, Oracle};
+use crate::oracle::{Oracle, StoreCause, StoreChange};
 
 /// What is known after the events so far, and what the last of them changed.
 #[derive(Clone, Debug)]
@@ -26,7 +26,7 @@ pub struct Known {
     /// The largest N so far: some node may still go by it.
     pub most_replicas: u8,
     /// What the last event changed on disks.
-    pub changes: Vec<Change>,
+    pub changes: Vec<StoreChange>,
     /// The node whose membership the last event changed.
     pub new_membership: Option<NodeId>,
     pub(crate) io: Io,
@@ -80,10 +80,10 @@ impl Known {
         }
         for change in &mut self.changes {
             // The cluster has given up the disk of a fenced node.
-            if change.cause == Cause::Removal
+            if change.cause == StoreCause::Removal
                 && self.cluster.memberships.knows_its_fence(change.place.0)
             {
-                change.cause = Cause::Fault(DiskFault::Wiped);
+                change.cause = StoreCause::Fault(DiskFault::Wiped);
             }
             self.losses.disk_changed(id, change, &self.oracle, &self.transitions);
         }

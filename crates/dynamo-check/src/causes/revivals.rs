@@ -9,7 +9,7 @@ use dynamo_sim::{Time, TraceEvent};
 use super::{Known, NOW, Source, source_of};
 use crate::by_request::insert_all;
 use crate::model::Loss;
-use crate::oracle::{Cause, Change, puts_in};
+use crate::oracle::{StoreCause, StoreChange, puts_in};
 
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Revival {
@@ -75,7 +75,7 @@ impl Revivals {
                     let source = source_of(loss, known);
                     self.blame(Revival::Grace(Some(node)), source, erased.copied().collect());
                 }
-                _ if change.cause == Cause::Erasure => {
+                _ if change.cause == StoreCause::Erasure => {
                     self.collected((id, record.moment.time), change, known);
                 }
                 _ => {}
@@ -119,7 +119,7 @@ impl Revivals {
     }
 
     /// A node has collected a tombstone. Older faults of its puts end, unless a disk has the value.
-    fn collected(&mut self, (id, now): (EventId, Time), change: &Change, known: &Known) {
+    fn collected(&mut self, (id, now): (EventId, Time), change: &StoreChange, known: &Known) {
         let (oracle, cluster, key) = (&known.oracle, &known.cluster, &change.key);
         let deleted = change.offered.iter().filter_map(|put| deleted_at(*put, known)).min();
         let expired = deleted.filter(|deleted| {

@@ -321,7 +321,7 @@ impl Trails {
 
     fn noted(&mut self, now: Moment, by: Endpoint, fact: &Fact, known: &Known) -> Option<()> {
         match *fact {
-            Fact::SeemsDown { node, ref because } => {
+            Fact::Suspected { node, ref because } => {
                 let mut cause = self.silence(by, node, because, known);
                 // A library waits for the result of a whole put.
                 if let (Subject::Request(put), Endpoint::Client(_)) = (because, by) {
@@ -329,7 +329,7 @@ impl Trails {
                 }
                 self.suspicions.insert((by, node), Suspicion { since: now.1, cause, ended: NOW });
             }
-            Fact::SeemsUp { node } => self.suspicions.get_mut(&(by, node))?.ended = now.0,
+            Fact::SuspicionCleared { node } => self.suspicions.get_mut(&(by, node))?.ended = now.0,
             Fact::Coordinates { request, ref replicas, .. } => {
                 if let (Endpoint::Node(node), Some(_)) = (by, known.oracle.puts.key_of(request)) {
                     self.running.insert((node, Timer::Deadline(request)));
@@ -345,7 +345,7 @@ impl Trails {
                     self.miss(request, by, node, why);
                 }
             }
-            Fact::Refuses {
+            Fact::RequestRejected {
                 request,
                 why: Refusal::TooFewReachable { .. } | Refusal::TooFewPrimaries { .. },
             } => {

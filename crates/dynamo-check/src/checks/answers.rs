@@ -63,12 +63,12 @@ impl Property for Answers {
         }
         match &step.record.event {
             TraceEvent::Noted { node, fact } => match fact {
-                Fact::Refuses { request, .. } => {
+                Fact::RequestRejected { request, .. } => {
                     self.refused.insert(*request, id);
                 }
                 Fact::Coordinates { request, .. }
-                | Fact::HandsOn { request, .. }
-                | Fact::Chooses { request, .. } => {
+                | Fact::Forwarded { request, .. }
+                | Fact::CoordinatorChosen { request, .. } => {
                     self.taken(*node, *request, known);
                 }
                 _ => {}

@@ -12,7 +12,7 @@ use dynamo_sim::trace::Ended;
 
 use crate::causes::Evidence;
 use crate::check::property::{Property, Step};
-use crate::oracle::{Change, Oracle, writers};
+use crate::oracle::{Oracle, StoreChange, writers};
 
 /// The name in run texts and links.
 pub(crate) const NAME: &str = "concurrency";
@@ -27,7 +27,7 @@ fn outdated(siblings: &Set<RequestId>, oracle: &Oracle) -> Option<RequestId> {
 }
 
 /// A put with two dots, held with one that a sibling had seen.
-fn outdated_dot(change: &Change, oracle: &Oracle) -> Option<RequestId> {
+fn outdated_dot(change: &StoreChange, oracle: &Oracle) -> Option<RequestId> {
     let held = oracle.at(&change.key, &change.place)?;
     let mut with_two_dots = held.siblings().filter(|(_, it)| oracle.puts.has_two_dots(it.request));
     let outdated = with_two_dots.find(|(dot, _)| oracle.puts.had_seen(held, dot));

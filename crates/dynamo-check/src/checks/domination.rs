@@ -10,7 +10,7 @@ use dynamo_sim::{Finding, Setup};
 
 use crate::causes::Evidence;
 use crate::check::property::{Property, Step};
-use crate::oracle::{Cause, Change, Oracle};
+use crate::oracle::{Oracle, StoreCause, StoreChange};
 
 /// The name in run texts and links.
 pub(crate) const NAME: &str = "domination";
@@ -28,7 +28,7 @@ impl Domination {
     }
 
     /// A put that was dropped with a dot that no held version had seen.
-    fn dropped_dot(&self, change: &Change, oracle: &Oracle) -> Option<RequestId> {
+    fn dropped_dot(&self, change: &StoreChange, oracle: &Oracle) -> Option<RequestId> {
         let held = oracle.at(&change.key, &change.place).filter(|_| self.has_dots)?;
         let unseen = |(dot, _): &&(Dot, RequestId)| !oracle.puts.had_seen(held, dot);
         change.dropped.iter().find(unseen).map(|(_, put)| *put)
@@ -43,7 +43,7 @@ impl Property for Domination {
     fn see(&mut self, step: &mut Step) {
         let oracle = &step.known.oracle;
         let writes = step.known.changes.iter().chain(oracle.ignored());
-        for change in writes.filter(|change| change.cause == Cause::Write) {
+        for change in writes.filter(|change| change.cause == StoreCause::Write) {
             let dropped = change.offered.difference(&change.held).copied();
             let unseen = dropped.filter(|put| !oracle.puts.is_covered(*put, &change.held));
             let mut puts = unseen.chain(self.dropped_dot(change, oracle));

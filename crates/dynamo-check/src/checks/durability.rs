@@ -17,7 +17,7 @@ use crate::check::property::{Property, Step, Verdict};
 use crate::clients::Rule;
 use crate::detail::Detail;
 use crate::known::Known;
-use crate::oracle::Cause;
+use crate::oracle::StoreCause;
 
 pub(crate) const STRANDED: Detail = Detail::fixed(
     "the write survives only on nodes that are no longer members",
@@ -99,7 +99,7 @@ impl Property for Durability {
         let known = step.known;
         for change in &known.changes {
             if change.offered.difference(&change.held).next().is_some() {
-                self.judge(&change.key, change.cause == Cause::Removal, step);
+                self.judge(&change.key, change.cause == StoreCause::Removal, step);
             }
         }
         if let TraceEvent::OperationEnded { request, ended: Ended::Stored } = &step.record.event

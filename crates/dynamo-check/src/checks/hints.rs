@@ -21,7 +21,7 @@ use dynamo_sim::{Finding, Status, Time, TraceEvent};
 use crate::causes::Evidence;
 use crate::check::property::{Property, Step, Verdict};
 use crate::known::Known;
-use crate::oracle::{Cause, Change, Place};
+use crate::oracle::{Place, StoreCause, StoreChange};
 
 /// The name in run texts and links.
 pub(crate) const NAME: &str = "hints";
@@ -53,7 +53,7 @@ impl Hints {
         };
     }
 
-    fn judge_removal(&self, keeper: NodeId, owner: NodeId, change: &Change, step: &mut Step) {
+    fn judge_removal(&self, keeper: NodeId, owner: NodeId, change: &StoreChange, step: &mut Step) {
         let (oracle, key) = (&step.known.oracle, &change.key);
         let membership = step.known.cluster.memberships.of(keeper);
         let rerouted = self.rerouted.get(&(key.clone(), change.place));
@@ -82,7 +82,7 @@ impl Hints {
             // The owner may have passed it on while its acknowledgement was in flight.
             let mut removed = step.known.losses.removed(key, oracle.puts.began(*put));
             let is_returned = removed.any(|(it, ..)| {
-                (it.place.0, it.cause) == (owner, Cause::Removal)
+                (it.place.0, it.cause) == (owner, StoreCause::Removal)
                     && oracle.puts.is_covered(*put, &it.offered)
             });
             if is_delivered(&places) || is_returned {
@@ -130,7 +130,9 @@ impl Property for Hints {
         self.follow_decision(step);
         self.flushed.see(&step.record.event, step.known);
         for change in &step.known.changes {
-            if let ((keeper, Store::Hints(owner)), Cause::Removal) = (change.place, change.cause) {
+            if let ((keeper, Store::Hints(owner)), StoreCause::Removal) =
+                (change.place, change.cause)
+            {
                 self.judge_removal(keeper, owner, change, step);
             }
         }

@@ -264,7 +264,7 @@ impl Property for MembershipCheck {
                 Fact::RangesOffered { .. } => {
                     self.givers.insert(*node);
                 }
-                Fact::RangesGiven { .. } | Fact::ChangeInEffect { .. } => {
+                Fact::RangesTransferred { .. } | Fact::ChangeInEffect { .. } => {
                     self.givers.remove(node);
                 }
                 _ => {}

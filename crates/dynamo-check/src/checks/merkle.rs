@@ -327,7 +327,7 @@ impl Property for Merkle {
             }
             TraceEvent::Noted {
                 node,
-                fact: Fact::ExchangeEnded { end: ExchangeEnd::Agreed, .. },
+                fact: Fact::AntiEntropyEnded { end: ExchangeEnd::Agreed, .. },
             } if let Some(key) = self.overlooked(*node) => {
                 let breach =
                     step.broken("anti-entropy ended without finding that this key differs");

@@ -23,7 +23,7 @@ use dynamo_sim::trace::{Ended, EventId};
 use crate::causes::{Evidence, is_fenced};
 use crate::check::property::{Property, Step};
 use crate::clients::Rule;
-use crate::oracle::Change;
+use crate::oracle::StoreChange;
 
 /// The name in run texts and links.
 pub(crate) const NAME: &str = "resurrection";
@@ -63,7 +63,7 @@ impl Resurrection {
         }
     }
 
-    fn disk_changed(&mut self, change: &Change, step: &mut Step) {
+    fn disk_changed(&mut self, change: &StoreChange, step: &mut Step) {
         let (known, oracle) = (step.known, &step.known.oracle);
         // What a fenced node stores is given up, and matters only if it gets out.
         if is_fenced(change.place.0, known) {

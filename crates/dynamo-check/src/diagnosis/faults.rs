@@ -1,6 +1,6 @@
 //! Keeps the faults of a diagnosis that replays confirm, and drops the others from its events.
 
-use dynamo_analysis::causality::{Role, Step};
+use dynamo_analysis::causality::{ChainRole, ChainStep};
 use dynamo_core::Fact;
 use dynamo_sim::script::Setting;
 use dynamo_sim::trace::EventId;
@@ -40,8 +40,8 @@ impl Inquiry<'_> {
         })
     }
 
-    pub(super) fn conclude(mut self, mut steps: Vec<Step>) -> Diagnosis {
-        steps.retain(|it| it.role == Role::Outcome || !self.is_harmless(self.source(it.id)));
+    pub(super) fn conclude(mut self, mut steps: Vec<ChainStep>) -> Diagnosis {
+        steps.retain(|it| it.role == ChainRole::Outcome || !self.is_harmless(self.source(it.id)));
         let (all, causes) = (&self.known.faults.all, self.causes.unwrap_or_default());
         let (mut faults, mut possible) = (Vec::new(), Vec::new());
         for (index, fault) in all.iter().enumerate().filter(|(_, it)| causes.contains(it.origin)) {
@@ -62,7 +62,7 @@ impl Inquiry<'_> {
         }
         for id in faults.iter().copied().chain(self.events) {
             if let Err(at) = steps.binary_search_by_key(&id, |step| step.id) {
-                steps.insert(at, Step { id, role: Role::Cause, messages: Vec::new() });
+                steps.insert(at, ChainStep { id, role: ChainRole::Cause, messages: Vec::new() });
             }
         }
         Diagnosis {
@@ -83,7 +83,7 @@ impl Inquiry<'_> {
             TraceEvent::MessageLost { sent, why } => {
                 faults.lost(trace.message(sent)?.0, why, (sent, id))
             }
-            TraceEvent::Noted { node: by, fact: Fact::SeemsDown { node, .. } } => {
+            TraceEvent::Noted { node: by, fact: Fact::Suspected { node, .. } } => {
                 let last = self.known.trails.suspicions.get(&(by.into(), node))?;
                 last.cause.filter(|_| last.since == record.moment.time)
             }

@@ -9,7 +9,7 @@ use super::grounds::stores;
 use super::{Ground, Inquiry};
 use crate::audit::{Anomaly, Flag};
 use crate::causes::{Evidence, Gap, Reason, Revival, ring_change};
-use crate::oracle::Cause;
+use crate::oracle::StoreCause;
 
 impl Inquiry<'_> {
     pub(super) fn flagged(&mut self, flag: &Flag) {
@@ -122,7 +122,7 @@ impl Inquiry<'_> {
 
     /// The record in which a fallback deleted the hint that held a missed write.
     fn handoff(&self, flag: &Flag, fallback: Replica) -> Option<EventId> {
-        let handoff = Fact::HintForgotten { owner: fallback.hint()?, key: flag.key.clone() };
+        let handoff = Fact::HintDeleted { owner: fallback.hint()?, key: flag.key.clone() };
         self.noted_after_storing(flag, fallback.node, handoff)
     }
 
@@ -184,7 +184,8 @@ impl Inquiry<'_> {
         }
         self.blame_request(delete, None);
         let removed = known.losses.removed(&flag.key, known.requests.began(delete));
-        self.events.extend(removed.filter(|it| it.0.cause == Cause::Erasure).last().map(|it| it.1));
+        self.events
+            .extend(removed.filter(|it| it.0.cause == StoreCause::Erasure).last().map(|it| it.1));
         let revived = Evidence::revived(value, known);
         let has_expired =
             revived.is_some_and(|it| matches!(it.reason(), Reason::Revived(Revival::Grace(_))));

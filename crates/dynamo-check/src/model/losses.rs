@@ -6,7 +6,7 @@ use dynamo_core::{Key, NodeId, RequestId, Shared, Store};
 use dynamo_sim::trace::{DiskFault, EventId};
 
 use super::Transitions;
-use crate::oracle::{Cause, Change, Oracle, Place};
+use crate::oracle::{Oracle, Place, StoreCause, StoreChange};
 
 /// A disk fault, or a fenced node that discards its data.
 #[derive(Clone, Copy, Debug)]
@@ -19,8 +19,8 @@ pub(crate) struct Loss {
 
 impl Loss {
     /// The loss that made this change, if one did.
-    pub(crate) fn of(at: EventId, change: &Change, transitions: &Transitions) -> Option<Self> {
-        let Cause::Fault(fault) = change.cause else { return None };
+    pub(crate) fn of(at: EventId, change: &StoreChange, transitions: &Transitions) -> Option<Self> {
+        let StoreCause::Fault(fault) = change.cause else { return None };
         // A real wipe also takes the node's history.
         let is_fence = fault == DiskFault::Wiped && !transitions.changed_since(at);
         Some(Loss { fault, node: change.place.0, at, is_fence })
@@ -28,7 +28,7 @@ impl Loss {
 }
 
 /// A change that is no write, with its event and its fault.
-type Removed = (Change, EventId, Option<Loss>);
+type Removed = (StoreChange, EventId, Option<Loss>);
 
 /// The state of every put that has lost a replica.
 #[derive(Clone, Debug, Default)]
@@ -59,12 +59,12 @@ impl Losses {
     pub(crate) fn disk_changed(
         &mut self,
         id: EventId,
-        change: &Change,
+        change: &StoreChange,
         oracle: &Oracle,
         transitions: &Transitions,
     ) {
         let (puts, loss) = (&oracle.puts, Loss::of(id, change, transitions));
-        if loss.is_some() || change.cause != Cause::Write && change.place.1 == Store::Main {
+        if loss.is_some() || change.cause != StoreCause::Write && change.place.1 == Store::Main {
             let changes = self.changes.entry(change.key.clone()).or_default();
             Shared::make_mut(changes).push((change.clone(), id, loss));
         }

@@ -213,11 +213,11 @@ impl Requests {
                 (by, Fact::Coordinates { request, replicas, .. }) => {
                     self.coordinates((*request, by, id), replicas, state)?
                 }
-                (by, &Fact::StandsIn { request, fallback: node, missing }) => {
+                (by, &Fact::FallbackChosen { request, fallback: node, missing }) => {
                     let replica = Replica { node, role: Role::Fallback { missing } };
                     self.edit(request, by)?.asked.push((replica, id));
                 }
-                (by, Fact::QuorumMet { request, .. } | Fact::NothingThere { request, .. }) => {
+                (by, Fact::QuorumMet { request, .. } | Fact::NotFound { request, .. }) => {
                     let round = self.edit(*request, by)?;
                     round.decided = Some(id);
                     round.is_simple &= !is_moving(by, state);

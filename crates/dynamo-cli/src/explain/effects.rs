@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use dynamo_core::id::{Subject, TaskKind};
 use dynamo_core::{Endpoint, Fact, Key, NodeId, Operation, Outcome, RequestId, Store, Versions};
 use dynamo_explain::steps::noted;
-use dynamo_explain::steps::writes::{Fate, Write};
+use dynamo_explain::steps::writes::{EndedWrite, Fate};
 use dynamo_sim::trace::{Ended, EventId, Record, Trace};
 use dynamo_sim::{Moment, TraceEvent};
 
@@ -90,7 +90,7 @@ impl Effects {
                 outcome: Outcome::Merged { .. } | Outcome::NoRoom, ..
             }
             | TraceEvent::MessageLost { .. } => {
-                if let Some(write) = Write::ended_by(trace, id) {
+                if let Some(write) = EndedWrite::ended_by(trace, id) {
                     self.see_write(&write, record);
                 }
             }
@@ -108,7 +108,7 @@ impl Effects {
             }
             Fact::HintRerouted { owner, key } => _ = self.rerouted.insert(route(owner, key)),
             Fact::HintDelivered { owner, key } => _ = self.rerouted.remove(&route(owner, key)),
-            Fact::HintForgotten { owner, key } => {
+            Fact::HintDeleted { owner, key } => {
                 let is_rerouted = self.rerouted.contains(&route(owner, key));
                 let action = if is_rerouted { Action::HintRerouted } else { Action::HintDeleted };
                 self.add(action, moment, route(owner, key));
@@ -122,7 +122,7 @@ impl Effects {
         }
     }
 
-    fn see_write(&mut self, write: &Write<'_>, record: &Record) {
+    fn see_write(&mut self, write: &EndedWrite<'_>, record: &Record) {
         let moment = record.moment;
         let action = match &write.subject {
             Subject::Request(get) => return self.end_repair(*get, write, moment),
@@ -150,7 +150,7 @@ impl Effects {
         }
     }
 
-    fn end_repair(&mut self, get: RequestId, write: &Write<'_>, moment: Moment) {
+    fn end_repair(&mut self, get: RequestId, write: &EndedWrite<'_>, moment: Moment) {
         let Some(open) = self.open_repairs.get_mut(&get) else { return };
         let is_meant =
             |index: &usize| (self.all[*index].by, self.all[*index].node) == (write.from, write.to);
@@ -198,9 +198,9 @@ fn hinted(trace: &Trace, record: &Record) -> Option<(Option<RequestId>, Vec<Requ
         let (Outcome::Updated { versions, .. } | Outcome::Merged { versions, .. }) = outcome else {
             return None;
         };
-        let request = match (trace.operation(*asked)?, Write::ended_by(trace, id)) {
+        let request = match (trace.operation(*asked)?, EndedWrite::ended_by(trace, id)) {
             (&Operation::Update { request, .. }, _)
-            | (_, Some(Write { subject: Subject::Request(request), .. })) => Some(request),
+            | (_, Some(EndedWrite { subject: Subject::Request(request), .. })) => Some(request),
             _ => None,
         };
         Some((request, puts(versions)))

@@ -9,7 +9,7 @@ use dynamo_core::membership::{Stage, Stamp};
 use dynamo_explain::phrases::members::completed;
 use dynamo_explain::phrases::{Names, members};
 use dynamo_explain::steps::obstacles::{repair_wait, waits};
-use dynamo_explain::steps::{End, Kind, Step, Steps};
+use dynamo_explain::steps::{End, RunStep, StepKind, Steps};
 use dynamo_sim::{Moment, Run, View, english};
 
 use super::story::Row;
@@ -60,16 +60,16 @@ impl Changes {
     pub fn follow(
         &mut self,
         view: &View,
-        step: &Step,
-        next: Option<&Step>,
+        step: &RunStep,
+        next: Option<&RunStep>,
         row: &mut Row,
     ) -> Vec<Row> {
         let is_spreading =
-            next.is_some_and(|next| matches!(next.kind, Kind::Gossip | Kind::Rebalance));
+            next.is_some_and(|next| matches!(next.kind, StepKind::Gossip | StepKind::Rebalance));
         // The captions of several steps can name the same wait.
         let mut waits = waiting(view);
         row.sentences.retain(|sentence| !self.waits.contains(sentence));
-        if step.kind != Kind::Rebalance && is_spreading {
+        if step.kind != StepKind::Rebalance && is_spreading {
             waits.retain(|wait| self.waits.contains(wait) || row.sentences.contains(wait));
             self.waits = waits;
             return Vec::new();

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use dynamo_core::{Change, Duration, Fact, Outcome, RequestId};
 use dynamo_explain::phrases::Names;
-use dynamo_explain::steps::{Kind, Step, Steps};
+use dynamo_explain::steps::{RunStep, StepKind, Steps};
 use dynamo_sim::trace::loads::Loads;
 use dynamo_sim::trace::{EventId, Record, Trace};
 use dynamo_sim::{Command, Moment, Run, TraceEvent};
@@ -94,7 +94,7 @@ impl Reading {
                 self.changes.push(change.clone())
             }
             TraceEvent::DiskCompleted { outcome: Outcome::Kept, .. }
-            | TraceEvent::Noted { fact: Fact::Emptied, .. } => {
+            | TraceEvent::Noted { fact: Fact::Decommissioned, .. } => {
                 self.ring_updates.push(record.moment);
             }
             TraceEvent::Noted { fact: Fact::ChangeRefused { change, .. }, .. } => {
@@ -111,22 +111,22 @@ impl Reading {
     }
 }
 
-fn step_of(steps: &[Step], effect: &Effect) -> Option<usize> {
+fn step_of(steps: &[RunStep], effect: &Effect) -> Option<usize> {
     let first = steps.partition_point(|step| step.end < effect.moment);
     for (index, step) in steps.iter().enumerate().skip(first).take(MOST_SEARCHED) {
         let has_begun = step.start <= effect.moment;
         let has_request = || effect.request.is_some_and(|id| step.requests.contains(&id));
         let is_told = match (effect.action, step.kind) {
-            (Action::Hint, Kind::Request)
-            | (Action::Hint | Action::ReadRepair(_), Kind::ReadRepair) => has_request(),
-            (Action::Hint, Kind::Hint)
-            | (Action::Handoff(_) | Action::HintDeleted, Kind::Handoff) => has_begun,
+            (Action::Hint, StepKind::Request)
+            | (Action::Hint | Action::ReadRepair(_), StepKind::ReadRepair) => has_request(),
+            (Action::Hint, StepKind::Hint)
+            | (Action::Handoff(_) | Action::HintDeleted, StepKind::Handoff) => has_begun,
             // Its step begins only when the first write is acknowledged.
-            (Action::AntiEntropy(_), Kind::Repair) => {
+            (Action::AntiEntropy(_), StepKind::Repair) => {
                 step.start.time <= effect.moment.time + ROUND_TRIP
             }
             // Its step begins only when a node has transferred all its keys.
-            (Action::Transfer(_) | Action::CopyKept, Kind::Rebalance) => true,
+            (Action::Transfer(_) | Action::CopyKept, StepKind::Rebalance) => true,
             _ => false,
         };
         if is_told {

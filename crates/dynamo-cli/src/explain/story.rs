@@ -11,7 +11,7 @@ use dynamo_explain::steps::notes::Note;
 use dynamo_explain::steps::obstacles::one_sided;
 use dynamo_explain::steps::outcome::Report;
 use dynamo_explain::steps::writes::Fate;
-use dynamo_explain::steps::{Kind, Step, Subject, noted, sentence};
+use dynamo_explain::steps::{RunStep, StepKind, StepSubject, noted, sentence};
 use dynamo_sim::trace::loads::has_workload;
 use dynamo_sim::trace::{Access, Ended, EventId};
 use dynamo_sim::{Moment, Run, TraceEvent, View};
@@ -98,7 +98,7 @@ pub fn tell(run: &mut Run, keys: &[&Key]) -> Story {
         script.lines.iter().filter_map(|line| line.command.request()).collect();
     let has_several_keys = keys.len() > 1 || has_workload(script);
     let comments = script.lines.iter().flat_map(|line| &line.comments);
-    let noted_kinds: Vec<Kind> = comments
+    let noted_kinds: Vec<StepKind> = comments
         .filter_map(|comment| Note::parse(comment))
         .filter_map(|(target, _)| target)
         .map(|(kind, _)| kind)
@@ -147,7 +147,7 @@ pub fn tell(run: &mut Run, keys: &[&Key]) -> Story {
             let needs_search = step.commands.is_empty() && noted_kinds.contains(&step.kind);
             row.note =
                 Note::of(run, if needs_search { steps } else { slice::from_ref(step) }, step).text;
-            if step.kind == Kind::Rebalance {
+            if step.kind == StepKind::Rebalance {
                 ring.follow(view, row);
             }
             let completed = changes.follow(view, step, steps.get(index + 1), row);
@@ -243,8 +243,8 @@ struct Teller<'a> {
 }
 
 impl Teller<'_> {
-    fn step(&self, step: &Step, effects: &[Effect]) -> Vec<Row> {
-        if step.kind == Kind::Request && step.requests.len() <= MOST_LISTED {
+    fn step(&self, step: &RunStep, effects: &[Effect]) -> Vec<Row> {
+        if step.kind == StepKind::Request && step.requests.len() <= MOST_LISTED {
             return step
                 .requests
                 .iter()
@@ -255,7 +255,8 @@ impl Teller<'_> {
         let moment = if step.commands.is_empty() { step.end } else { step.start };
         let mut row = Row { is_flagged: step.failures > 0, ..Row::new(moment, step.name(trace)) };
         let key = step.key.as_ref().filter(|key| effects.iter().all(|effect| effect.key == **key));
-        let has_letters = !matches!(step.kind, Kind::Comparison | Kind::Repair | Kind::Collection);
+        let has_letters =
+            !matches!(step.kind, StepKind::Comparison | StepKind::Repair | StepKind::Collection);
         if let Some(key) = key
             && self.has_several_keys
             && has_letters
@@ -266,21 +267,21 @@ impl Teller<'_> {
         let count = step.nodes.len();
         match (step.kind, trace.get(step.record).and_then(noted)) {
             // Their captions are about the last of their effects.
-            (Kind::Handoff | Kind::ReadRepair, _)
+            (StepKind::Handoff | StepKind::ReadRepair, _)
             | (_, Some((_, Fact::HintKept { .. } | Fact::KeyRepaired { .. }))) => {}
             // The count of the last exchange would contradict that of the whole step.
-            (_, Some((_, Fact::ExchangeEnded { keys, .. })))
+            (_, Some((_, Fact::AntiEntropyEnded { keys, .. })))
                 if !self.is_only_exchange(step, *keys, effects) => {}
-            _ if step.subject == Subject::Wipe && count > 1 && count == step.commands.len() => {
+            _ if step.subject == StepSubject::Wipe && count > 1 && count == step.commands.len() => {
                 let mut nodes = step.nodes.clone();
                 nodes.sort_unstable();
                 let nodes = list(view, &nodes);
                 row.add([format!("{nodes} are down, and their disks are wiped.")]);
             }
-            (Kind::Fault | Kind::Command, _) => self.commands(step, &mut row),
+            (StepKind::Fault | StepKind::Command, _) => self.commands(step, &mut row),
             _ => row.add(self.caption(step, step.record)),
         }
-        if matches!(step.subject, Subject::Traffic | Subject::Partition)
+        if matches!(step.subject, StepSubject::Traffic | StepSubject::Partition)
             && let Some(workload) = self.reading.loads.at(step.start)
             && let Some(note) =
                 one_sided(&self.run.script().setup, &self.run.view_at(step.start), &workload)
@@ -288,7 +289,7 @@ impl Teller<'_> {
             row.add([note, HOW_TO_PLACE.into()]);
         }
         let mut rows = vec![row];
-        if step.kind == Kind::Request {
+        if step.kind == StepKind::Request {
             let wrong =
                 step.requests.iter().filter(|id| self.audit.flag(**id, usize::MAX).is_some());
             rows.extend(wrong.filter_map(|id| self.request(*id, &[])).filter(|row| row.is_flagged));
@@ -297,7 +298,7 @@ impl Teller<'_> {
     }
 
     /// Whether the exchange that ends a step, and found so many keys, has had all its effects.
-    fn is_only_exchange(&self, step: &Step, found: u32, effects: &[Effect]) -> bool {
+    fn is_only_exchange(&self, step: &RunStep, found: u32, effects: &[Effect]) -> bool {
         let keys: BTreeSet<&Key> = effects.iter().map(|effect| &effect.key).collect();
         keys.len() == found as usize && self.reading.steps.ending(step.record).is_none()
     }
@@ -334,7 +335,7 @@ impl Teller<'_> {
     }
 
     /// One step can have several commands, and its last caption names only one.
-    fn commands(&self, step: &Step, row: &mut Row) {
+    fn commands(&self, step: &RunStep, row: &mut Row) {
         let cues = self.reading.cues.get(&step.id).into_iter().flatten().copied();
         let names = Names::of(self.view);
         for id in cues.chain([step.record]).collect::<BTreeSet<_>>() {
@@ -354,7 +355,7 @@ impl Teller<'_> {
         }
     }
 
-    fn caption(&self, step: &Step, record: EventId) -> Option<String> {
+    fn caption(&self, step: &RunStep, record: EventId) -> Option<String> {
         sentence(
             self.run.trace(),
             self.audit,

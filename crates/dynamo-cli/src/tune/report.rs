@@ -2,7 +2,7 @@
 
 use std::iter::once;
 
-use dynamo_lab::tune::{Advice, Figure, Figures, Input, Outcome, Tuning};
+use dynamo_lab::tune::{Advice, CellOutcome, Figure, Figures, TuneInput, Tuning};
 
 /// The conclusion, each configuration with its weaknesses, and the conditions.
 pub fn choice(advice: &Advice) -> String {
@@ -32,7 +32,7 @@ pub fn text(tuning: &Tuning, advice: &Advice, has_all: bool) -> String {
     for difference in &advice.differences {
         text += &format!("Model: {difference}\n");
     }
-    if inputs.text(Input::MeasuredAt).is_empty() {
+    if inputs.text(TuneInput::MeasuredAt).is_empty() {
         text += "If --p50 and --p99 are latencies of whole reads, add --measured-at N/R/W.\n";
     }
     if tuning.runs < tuning.runs_needed() {
@@ -47,7 +47,7 @@ pub fn text(tuning: &Tuning, advice: &Advice, has_all: bool) -> String {
 fn grid(advice: &Advice) -> String {
     let names = advice.picks.iter().map(|it| it.configuration.to_string());
     let mut lines = vec![once(String::new()).chain(names).collect()];
-    let cell = |outcome: &Outcome| match &*outcome.detail {
+    let cell = |outcome: &CellOutcome| match &*outcome.detail {
         "" => outcome.text.clone(),
         detail => format!("{}, {detail}", outcome.text),
     };
@@ -59,7 +59,7 @@ fn grid(advice: &Advice) -> String {
 }
 
 fn all(tuning: &Tuning) -> String {
-    let percentile = tuning.inputs().text(Input::Percentile);
+    let percentile = tuning.inputs().text(TuneInput::Percentile);
     let (read, write) = (format!("read p{percentile}"), format!("write p{percentile}"));
     let header = ["n", "r", "w", "mode", &read, &write, "failed", "stale", "lost", "verdict"];
     let mut lines = vec![header.map(String::from).to_vec()];

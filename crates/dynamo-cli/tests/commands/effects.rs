@@ -61,7 +61,7 @@ fn happened(run: &Run) -> Counts {
         let mut write = record.cause.and_then(|cause| writes.get(&cause).copied());
         match (&record.event, noted(record)) {
             (_, Some((by, Fact::HintKept { owner, .. }))) => count("stored hint", by, *owner),
-            (_, Some((by, Fact::HintForgotten { owner, .. }))) => count("handoff", by, *owner),
+            (_, Some((by, Fact::HintDeleted { owner, .. }))) => count("handoff", by, *owner),
 
             (_, Some((by, Fact::ReadRepair { request, node, .. }))) => {
                 count("read repair", by, *node);

@@ -41,7 +41,7 @@ pub fn compare(run: &Run, story: &str) {
     assert!(ends.iter().all(|line| line.starts_with('!') == line.contains("failed")), "{context}");
 
     for fact in facts.iter().filter(|_| !has_workload(run.script())) {
-        if let Fact::TombstoneStays { node, .. } = fact {
+        if let Fact::TombstoneRetained { node, .. } = fact {
             let reason = format!(", because {} ", names.node(*node));
             let is_told = story.lines().any(|it| it.contains(" stay") && it.contains(&reason));
             assert!(is_told, "{fact:?} in {context}");

@@ -1,4 +1,4 @@
-//! The answer to a client's question for the ring (paper 6.4); `node/library.rs` shows the order of
+//! The answer to a client's question for the ring (paper 6.4); `node/client_routing.rs` shows the order of
 //! the messages.
 
 use alloc::boxed::Box;

@@ -155,7 +155,7 @@ impl Node {
         let taken = self.admission.take(self.now, work, &self.config);
         let slices = self.admission.slices;
         match slices.cmp(&before) {
-            core::cmp::Ordering::Less => effects.note(Fact::BackgroundSlows { slices }),
+            core::cmp::Ordering::Less => effects.note(Fact::BackgroundThrottled { slices }),
             core::cmp::Ordering::Equal => {}
             core::cmp::Ordering::Greater => effects.note(Fact::BackgroundRecovers { slices }),
         }

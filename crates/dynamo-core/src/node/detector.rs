@@ -78,7 +78,7 @@ impl Node {
 
     pub(super) fn believe_down(&mut self, node: NodeId, because: Subject, effects: &mut Effects) {
         if node != self.id() && self.detector.suspects.insert(node) {
-            effects.note(Fact::SeemsDown { node, because });
+            effects.note(Fact::Suspected { node, because });
             effects.arm(Timer::Probe(node), self.config.probe_every);
         }
     }
@@ -86,7 +86,7 @@ impl Node {
     /// A node has answered something.
     pub(super) fn believe_up(&mut self, node: NodeId, effects: &mut Effects) {
         if self.detector.suspects.remove(&node) {
-            effects.note(Fact::SeemsUp { node });
+            effects.note(Fact::SuspicionCleared { node });
             effects.disarm(Timer::Probe(node));
             self.start_hint_scan(effects);
         }

@@ -111,11 +111,11 @@ impl Node {
         }
         // The broken slot is empty now, so the operation is repeated with what is left.
         if let Outcome::Damaged { slot, operation } = outcome {
-            effects.note(Fact::SectorBroken { slot });
+            effects.note(Fact::SectorCorrupted { slot });
             return self.ask_disk(*operation, then, effects);
         }
         if outcome == Outcome::NoRoom {
-            effects.note(Fact::NoRoom);
+            effects.note(Fact::DiskFull);
             return self.not_stored(then, effects);
         }
         self.schedule_flush(&outcome, effects);

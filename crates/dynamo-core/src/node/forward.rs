@@ -23,8 +23,7 @@ use alloc::vec::Vec;
 use crate::config::CoordinatorChoice;
 use crate::effect::{Effects, Fact, Timer};
 use crate::id::{Endpoint, Key, NodeId, RequestId, Slot, Store, Subject};
-use crate::message::{Get, Hop, Message, Put, PutOutcome, PutReply, Refusal};
-use crate::message::{GetOutcome, GetReply};
+use crate::message::{Get, GetOutcome, GetReply, Hop, Message, Put, PutOutcome, PutReply, Refusal};
 use crate::node::Node;
 use crate::node::coordinator::Rounds;
 use crate::node::retry::Attempt;
@@ -132,11 +131,11 @@ impl Node {
         let request = put.request;
         let is_outside = rounds.replica(self.id()).is_none();
         effects.note(if tried.contains(&self.id()) {
-            Fact::Chooses { request, to, choice: CoordinatorChoice::First }
+            Fact::CoordinatorChosen { request, to, choice: CoordinatorChoice::First }
         } else if is_outside && to == rounds.first() {
-            Fact::HandsOn { request, to }
+            Fact::Forwarded { request, to }
         } else {
-            Fact::Chooses { request, to, choice: self.config.coordinator }
+            Fact::CoordinatorChosen { request, to, choice: self.config.coordinator }
         });
         self.forward(Request::Put(put), attempt, to, tried, effects);
     }
@@ -172,7 +171,7 @@ impl Node {
     ) {
         match (self.next_member(&request, tried), request) {
             (Ok(to), request) => {
-                effects.note(Fact::HandsOn { request: request.id(), to });
+                effects.note(Fact::Forwarded { request: request.id(), to });
                 self.forward(request, attempt, to, tried, effects);
             }
             (Err(why), Request::Put(put)) => Self::refuse_put(put, why, attempt, effects),
@@ -382,7 +381,7 @@ impl Node {
 
     /// No further attempt is possible, but an earlier one has stored the put.
     pub(super) fn give_up_put(put: Put, why: Refusal, acks: u8, effects: &mut Effects) {
-        effects.note(Fact::Refuses { request: put.request, why });
+        effects.note(Fact::RequestRejected { request: put.request, why });
         Self::reply_put(put.request, put.key, unknown((0, put.needed), acks), Hop::Direct, effects);
     }
 }

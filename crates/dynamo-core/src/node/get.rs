@@ -16,6 +16,7 @@ use alloc::vec::Vec;
 
 use crate::message::{Get, GetOutcome, GetReply, Read, ReadReply};
 
+use super::client_routing::NO_NODE;
 use crate::collections::Map;
 use crate::effect::{Effects, Fact, Timer};
 use crate::id::{Endpoint, Key, NodeId, RequestId, Subject};
@@ -24,7 +25,6 @@ use crate::node::Node;
 use crate::node::coordinator::{Answer, Round};
 use crate::node::disk::Continuation;
 use crate::node::forward::Request;
-use crate::node::library::NO_NODE;
 use crate::node::put::slot_for;
 use crate::node::retry::Attempt;
 use crate::quorum::{Demand, Standing};
@@ -88,7 +88,7 @@ impl Node {
             || attempt == Attempt::Again && !self.reads.contains_key(&request);
         match from {
             Endpoint::Node(by) if !self.accept_forwarded(by, request, &get.key, effects) => {}
-            _ if !is_new => effects.note(Fact::KnowsAlready { request }),
+            _ if !is_new => effects.note(Fact::DuplicateIgnored { request }),
             Endpoint::Node(by) => self.coordinate_get(get, Hop::HandedOn { by }, effects),
             Endpoint::Client(_) => self.begin_get(get, attempt, &[], effects),
         }
@@ -117,7 +117,7 @@ impl Node {
     }
 
     pub(super) fn refuse_get(get: Get, why: Refusal, hop: Hop, effects: &mut Effects) {
-        effects.note(Fact::Refuses { request: get.request, why });
+        effects.note(Fact::RequestRejected { request: get.request, why });
         Self::reply_get(get.request, get.key, GetOutcome::Failed(why), hop, effects);
     }
 
@@ -198,7 +198,7 @@ impl Node {
         reading.replies.insert(from, versions);
         reading.fastest.get_or_insert(from);
         if reading.stage == Stage::Answered {
-            effects.note(Fact::LateAnswer { request, from });
+            effects.note(Fact::LateResponse { request, from });
         }
         self.check_read(request, effects);
     }
@@ -214,7 +214,7 @@ impl Node {
             }
             (Stage::Waiting, Standing::Nothing) => {
                 let places = reading.round.empty_places();
-                effects.note(Fact::NothingThere { request, places });
+                effects.note(Fact::NotFound { request, places });
                 self.return_versions(request, effects);
             }
             (Stage::Waiting, Standing::Impossible) => self.fail_early(request, effects),
@@ -248,7 +248,7 @@ impl Node {
     fn fail_early(&mut self, request: RequestId, effects: &mut Effects) {
         let Some(reading) = self.reads.get(&request) else { return };
         let (answers, needed) = reading.round.shortfall();
-        effects.note(Fact::OutOfReach { request, answers, needed });
+        effects.note(Fact::QuorumUnreachable { request, answers, needed });
         let failed = GetOutcome::Failed(Refusal::TooFewAnswers { answers, needed });
         self.end_get(request, failed, effects);
     }
@@ -306,7 +306,7 @@ impl Node {
             let seems_down = |node| is_replaced(node) || detector.seems_down(node);
             if let Some(replica) = reading.round.substitute(*replica, seems_down) {
                 let (fallback, missing) = (replica.node, replica.place());
-                effects.note(Fact::StandsIn { request, fallback, missing });
+                effects.note(Fact::FallbackChosen { request, fallback, missing });
                 self.ask_replica(request, replica, effects);
                 found_any = true;
             }

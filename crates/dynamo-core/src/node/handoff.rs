@@ -143,7 +143,7 @@ impl Node {
                 self.handoff.is_scanning = false;
                 return;
             }
-            effects.note(Fact::HintOffered { owner, key: key.clone() });
+            effects.note(Fact::HintSent { owner, key: key.clone() });
             self.handoff.offers.insert(
                 (owner, key.clone()),
                 Offer { first, open: Some((firing, self.now)), content },
@@ -188,8 +188,8 @@ impl Node {
         effects: &mut Effects,
     ) {
         match outcome {
-            Outcome::Removal(Removal::Removed) => effects.note(Fact::HintForgotten { owner, key }),
-            Outcome::Removal(Removal::Changed) => effects.note(Fact::HintGrew { owner, key }),
+            Outcome::Removal(Removal::Removed) => effects.note(Fact::HintDeleted { owner, key }),
+            Outcome::Removal(Removal::Changed) => effects.note(Fact::HintUpdated { owner, key }),
             _ => {}
         }
     }

@@ -259,7 +259,7 @@ impl Node {
             self.membership.has_left(me) && !self.membership.participants().contains(&me);
         self.misplaced.is_expected = self.misplaced.has_found_any || (has_left && has_data);
         if has_left && !has_data && !core::mem::replace(&mut self.misplaced.is_empty, true) {
-            effects.note(Fact::Emptied);
+            effects.note(Fact::Decommissioned);
         }
     }
 }

@@ -59,7 +59,7 @@ impl Node {
         slot: Slot,
         effects: &mut Effects,
     ) {
-        effects.note(Fact::NotMine { subject: subject.clone(), key: slot.key.clone() });
+        effects.note(Fact::NotAReplica { subject: subject.clone(), key: slot.key.clone() });
         effects.send(from, Message::NotMine(NotMine { subject, slot }));
     }
 

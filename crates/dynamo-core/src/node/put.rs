@@ -91,7 +91,7 @@ impl Node {
             }
         };
         if !self.recent.add(request) {
-            return effects.note(Fact::KnowsAlready { request });
+            return effects.note(Fact::DuplicateIgnored { request });
         }
         self.begin_put(put, attempt, &[], effects);
     }
@@ -173,7 +173,7 @@ impl Node {
         effects.note(Fact::Coordinates { request, key: key.clone(), replicas, needed, strictness });
         let durable = self.durable_place(&rounds);
         if let Some(node) = durable {
-            effects.note(Fact::AsksDurably { request, node });
+            effects.note(Fact::DurableWriteRequested { request, node });
         }
         let slot = slot_for(own, &key);
         let context = seen.clone();
@@ -241,7 +241,7 @@ impl Node {
             effects.note(Fact::ClockTruncated { request, node, counter });
         }
         if versions.overrules(request) {
-            effects.note(Fact::Overruled { request });
+            effects.note(Fact::WriteDiscarded { request });
         }
         let key = writing.put.key.clone();
         writing.seen = versions.seen_by_writer(&writing.seen, dot);
@@ -320,7 +320,7 @@ impl Node {
         let Some(writing) = self.writes.get_mut(&request) else { return };
         let counted = writing.rounds.answer(from);
         if let (Stage::Answered { .. }, Answer::Counted(_)) = (&writing.stage, counted) {
-            effects.note(Fact::LateAnswer { request, from });
+            effects.note(Fact::LateResponse { request, from });
         }
         self.check_write(request, effects);
     }
@@ -350,7 +350,7 @@ impl Node {
         let Put { request, key, needed, hop, .. } = put;
         // Another coordinator would not make a context valid.
         let hop = if matches!(why, Refusal::BadContext(_)) { Hop::Direct } else { hop };
-        effects.note(Fact::Refuses { request, why });
+        effects.note(Fact::RequestRejected { request, why });
         let outcome = match attempt {
             Attempt::Again if hop == Hop::Direct => PutOutcome::Unknown { answers: 0, needed },
             // A forwarder is only told about this attempt.
@@ -438,7 +438,7 @@ impl Node {
                 |node| node != me && replaced.contains(&node) || detector.seems_down(node);
             for replica in writing.rounds.substitute(*node, seems_down) {
                 let (fallback, missing) = (replica.node, replica.place());
-                effects.note(Fact::StandsIn { request, fallback, missing });
+                effects.note(Fact::FallbackChosen { request, fallback, missing });
                 self.send_write(request, replica, effects);
                 found_any = true;
             }
@@ -492,7 +492,7 @@ impl Node {
         effects.disarm(Timer::Deadline(request));
         let Some(writing) = self.writes.remove(&request) else { return };
         for primary in writing.rounds.open_places() {
-            effects.note(Fact::LeavesBehind { request, key: writing.put.key.clone(), primary });
+            effects.note(Fact::WriteMissed { request, key: writing.put.key.clone(), primary });
         }
     }
 }

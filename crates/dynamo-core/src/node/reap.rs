@@ -169,7 +169,7 @@ impl Node {
         // A silent node outside the ring can be fenced, so any other is the real obstacle.
         let is_member = |node: &NodeId| self.membership.ring.member(*node).is_some();
         let obstacle = open.iter().copied().find(|it| objectors.contains(it) || is_member(it));
-        effects.note(Fact::TombstoneStays { key: key.clone(), node: obstacle.unwrap_or(first) });
+        effects.note(Fact::TombstoneRetained { key: key.clone(), node: obstacle.unwrap_or(first) });
         let is_blocked =
             obstacle.is_none() && objectors.is_empty() && self.membership.pending.is_none();
         tombstone.agreed = 0;
@@ -278,7 +278,7 @@ impl Node {
             if self.config.gc_grace.is_some() {
                 self.reaping.tombstones.remove(&key);
             }
-            effects.note(Fact::TombstoneReaped { key });
+            effects.note(Fact::TombstoneCollected { key });
         }
     }
 }

@@ -57,7 +57,7 @@ impl Node {
         let Outcome::Merged { versions, changed } = outcome else { return };
         for (_, sibling) in write.versions.siblings() {
             if versions.overrules(sibling.request) {
-                effects.note(Fact::Overruled { request: sibling.request });
+                effects.note(Fact::WriteDiscarded { request: sibling.request });
             }
         }
         match write.slot.store {

@@ -101,16 +101,16 @@ impl Node {
             return;
         }
         if let Some(outcome) = self.recent.outcome(request) {
-            effects.note(Fact::AnswersAgain { request });
+            effects.note(Fact::ResponseResent { request });
             return self.reply_as_coordinator(&put, outcome, effects);
         }
         if self.recent.coordinated.contains(request) {
-            effects.note(Fact::KnowsAlready { request });
+            effects.note(Fact::DuplicateIgnored { request });
             let forgotten = PutOutcome::Unknown { answers: 0, needed: put.needed };
             return Self::reply_put(request, put.key, forgotten, Hop::Direct, effects);
         }
         if self.writes.contains_key(&request) {
-            return effects.note(Fact::KnowsAlready { request });
+            return effects.note(Fact::DuplicateIgnored { request });
         }
         // This node has forwarded or refused the write before, or does not know it.
         self.recent.add(request);

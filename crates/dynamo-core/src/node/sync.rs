@@ -159,7 +159,7 @@ impl Node {
         self.sync.last = Some(peer);
         self.sync.exchanges += 1;
         let roots = self.sync.trees.roots_shared_with(peer);
-        effects.note(Fact::ExchangeBegun { with: peer, ranges: roots.len() as u32 });
+        effects.note(Fact::AntiEntropyStarted { with: peer, ranges: roots.len() as u32 });
         self.sync.running = Some(Exchange {
             peer,
             open: None,
@@ -259,7 +259,7 @@ impl Node {
     fn end_exchange(&mut self, end: ExchangeEnd, effects: &mut Effects) {
         let Some(Exchange { peer, totals, .. }) = self.sync.running.take() else { return };
         let Totals { keys, hashes, bytes } = totals;
-        effects.note(Fact::ExchangeEnded { with: peer, end, keys, hashes, bytes });
+        effects.note(Fact::AntiEntropyEnded { with: peer, end, keys, hashes, bytes });
         self.manual_exchange_ended(peer, end, keys, effects);
     }
 }

@@ -259,7 +259,7 @@ impl Node {
             Step::CatchingUp => {
                 sending.step = Step::Done;
                 let (change, keys) = (sending.change, sending.copied.len() as u32);
-                effects.note(Fact::RangesGiven { keys });
+                effects.note(Fact::RangesTransferred { keys });
                 let removals = self.membership.agreed().map_or(0, |pending| pending.removals);
                 let mut history = self.latest_history();
                 history.give(change, me, removals);

@@ -22,7 +22,7 @@ pub(super) fn refuse_empty_quorum(input: &Input, effects: &mut Effects) -> bool 
         }
         _ => return false,
     };
-    effects.note(Fact::Refuses { request, why });
+    effects.note(Fact::RequestRejected { request, why });
     effects.send(request.client, reply);
     true
 }
@@ -69,7 +69,7 @@ mod tests {
     fn a_request_that_needs_no_answer_fails_and_touches_no_replica() {
         for message in requests(0) {
             match &effects_of(message)[..] {
-                [Effect::Note(Fact::Refuses { .. }), Effect::Send { to, message }] => {
+                [Effect::Note(Fact::RequestRejected { .. }), Effect::Send { to, message }] => {
                     assert_eq!(*to, REQUEST.client.into());
                     assert!(matches!(
                         message,

@@ -4,7 +4,7 @@
 //! A node counts the differences that it has found, even if a disk refuses them or another exchange
 //! finds them too. So the keys are counted here, where they reach a disk.
 
-use dynamo_analysis::condition::Obstacle;
+use dynamo_analysis::condition::StorageObstacle;
 use dynamo_core::collections::Set;
 use dynamo_core::fact::ExchangeEnd;
 use dynamo_core::{Fact, Key, NodeId, Outcome};
@@ -14,7 +14,7 @@ use dynamo_sim::{Command, Moment, TraceEvent, View, english};
 use super::narrator::named;
 use super::repair::refused;
 use super::timeline::{At, Timeline};
-use super::writes::{Fate, Write};
+use super::writes::{EndedWrite, Fate};
 use crate::phrases::key_words;
 
 /// Something has finished, failed or begun to wait.
@@ -102,12 +102,12 @@ impl Endings {
     fn see_fact(&mut self, line: &mut Timeline, at: &At<'_>, node: NodeId, fact: &Fact) {
         match *fact {
             // Under traffic, exchanges have no captions.
-            Fact::ExchangeBegun { with, .. } if !at.is_loaded => {
+            Fact::AntiEntropyStarted { with, .. } if !at.is_loaded => {
                 self.take_exchange(node);
                 let exchange = Exchange { by: node, with, is_refused: false, is_overlapped: false };
                 self.exchanges.push(exchange);
             }
-            Fact::ExchangeEnded { with, end, keys, .. } => {
+            Fact::AntiEntropyEnded { with, end, keys, .. } => {
                 if let (ExchangeEnd::OtherScope, Some(repair)) = (end, self.repair_on(node)) {
                     repair.other_ring.get_or_insert(with);
                 }
@@ -122,20 +122,20 @@ impl Endings {
                 };
                 self.announce(line, at, node, end);
             }
-            Fact::TombstoneStays { ref key, node: voter } if !at.is_loaded => {
+            Fact::TombstoneRetained { ref key, node: voter } if !at.is_loaded => {
                 let is_new = self.vetoes.insert((voter, key.clone()));
                 if is_new && !self.extend_veto(at, key, voter) {
                     let keys = Vec::from([key.clone()]);
                     self.announce(line, at, node, End::TombstonesStay { keys, voter });
                 }
             }
-            Fact::TombstoneReaped { ref key } => self.vetoes.retain(|(_, other)| other != key),
+            Fact::TombstoneCollected { ref key } => self.vetoes.retain(|(_, other)| other != key),
             _ => {}
         }
     }
 
     fn see_write(&mut self, at: &At<'_>) {
-        let Some(write) = Write::ended_by(at.trace, at.id) else { return };
+        let Some(write) = EndedWrite::ended_by(at.trace, at.id) else { return };
         let Some(by) = write.repairer() else { return };
         let is_stored = write.fate == Fate::Stored;
         for exchange in &mut self.exchanges {
@@ -238,7 +238,7 @@ impl Ending {
                 format!("The repair on {name} failed, because its disk was full.")
             }
             End::RepairFailed { at, has_other_ring, keys } => {
-                let reason = match Obstacle::between(view, self.node, at) {
+                let reason = match StorageObstacle::between(view, self.node, at) {
                     _ if has_other_ring => "used another ring",
                     Some(obstacle) => obstacle.predicate(),
                     None => "did not respond",
@@ -264,7 +264,7 @@ impl Ending {
                     [key] => format!("The tombstone of {} stays", key_words(key)),
                     _ => format!("The tombstones of {} keys stay", keys.len()),
                 };
-                let fault = Obstacle::between(view, self.node, voter)
+                let fault = StorageObstacle::between(view, self.node, voter)
                     .map(|obstacle| format!("{} and ", obstacle.predicate()))
                     .unwrap_or_default();
                 format!("{subject}, because {} {fault}has not agreed.", view.name(voter))

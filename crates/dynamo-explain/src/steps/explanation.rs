@@ -9,18 +9,18 @@ use dynamo_analysis::causality::Question;
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{Moment, Run, TraceEvent};
 
-use super::subject::Kind;
-use super::timeline::Step;
+use super::subject::StepKind;
+use super::timeline::RunStep;
 
 /// The moment at which the answer to a question is visible. That of a put includes its hints.
-pub fn moment(run: &Run, steps: &[Step], question: &Question) -> Option<Moment> {
+pub fn moment(run: &Run, steps: &[RunStep], question: &Question) -> Option<Moment> {
     let record = match question {
         Question::Event(id) => run.trace().get(*id)?,
         Question::Replica { at, .. } => return Some(*at),
     };
     let last = match record.event {
         TraceEvent::OperationEnded { request, ended: Ended::Stored } => {
-            let is_own = |it: &&Step| matches!(it.kind, Kind::Request | Kind::Hint);
+            let is_own = |it: &&RunStep| matches!(it.kind, StepKind::Request | StepKind::Hint);
             steps.iter().filter(is_own).rfind(|it| it.requests == [request])
         }
         _ => None,

@@ -4,7 +4,7 @@ use dynamo_analysis::condition::NodeFault;
 use dynamo_analysis::overview::shares::{has_hashed_tokens, spread};
 use dynamo_analysis::overview::{Belief, Damage, Inventory, Placement, Reason};
 use dynamo_core::config::Detector;
-use dynamo_core::id::TaskKind;
+use dynamo_core::id::{Subject, TaskKind};
 use dynamo_core::{Change, Fact, NodeId, RequestId, Slot, Store, Strictness, Versions};
 use dynamo_sim::machine::MachineFault;
 use dynamo_sim::script::Setting;
@@ -13,68 +13,70 @@ use dynamo_sim::{Command, Time, TraceEvent, View, english};
 
 use super::messages;
 use super::narrator::{Narrator, named, nodes};
-use super::subject::{Kind, Subject, Tampering};
-use super::timeline::{At, Step, Timeline};
+use super::subject::{StepKind, StepSubject, Tampering};
+use super::timeline::{At, RunStep, Timeline};
 use crate::phrases::{Names, disk_fault, key_words, listed, loss, refused};
 
 /// The subject of a command's step, and the node that it applies to.
-fn classify(command: &Command) -> (Subject, Option<NodeId>) {
+fn classify(command: &Command) -> (StepSubject, Option<NodeId>) {
     match command {
-        Command::Crash(node) | Command::Tear(node, _) => (Subject::Crash, Some(*node)),
-        Command::Wipe(node) => (Subject::Wipe, Some(*node)),
-        Command::Rot(node, _) | Command::Misplace(node, ..) => (Subject::Corruption, Some(*node)),
-        Command::CrashZone(_) => (Subject::ZoneDown, None),
-        Command::Cut(_) => (Subject::Partition, None),
-        Command::Clog(_) | Command::Link(_) => (Subject::LinkFault, None),
-        Command::Message(..) => (Subject::FutureMessage, None),
+        Command::Crash(node) | Command::Tear(node, _) => (StepSubject::Crash, Some(*node)),
+        Command::Wipe(node) => (StepSubject::Wipe, Some(*node)),
+        Command::Rot(node, _) | Command::Misplace(node, ..) => {
+            (StepSubject::Corruption, Some(*node))
+        }
+        Command::CrashZone(_) => (StepSubject::ZoneDown, None),
+        Command::Cut(_) => (StepSubject::Partition, None),
+        Command::Clog(_) | Command::Link(_) => (StepSubject::LinkFault, None),
+        Command::Message(..) => (StepSubject::FutureMessage, None),
         Command::Machine(node, fault) => {
             let name = if *fault == MachineFault::Slow(1) { "recover" } else { fault.name() };
             // Stored captions count the correction of a clock among the faults.
             let is_fault =
                 command.started_fault().is_some() || matches!(fault, MachineFault::Clock(_));
-            (Subject::Machine { name, is_fault }, Some(*node))
+            (StepSubject::Machine { name, is_fault }, Some(*node))
         }
-        Command::Restart(node) => (Subject::Restart, Some(*node)),
-        Command::RestartZone(_) => (Subject::ZoneUp, None),
-        Command::Heal | Command::HealLinks(_) => (Subject::Heal, None),
-        Command::Set(Setting::R(_)) => (Subject::Set("R"), None),
-        Command::Set(Setting::W(_)) => (Subject::Set("W"), None),
-        Command::Set(Setting::Mode(Strictness::Strict)) => (Subject::Strict, None),
-        Command::Set(Setting::Mode(Strictness::Sloppy)) => (Subject::Sloppy, None),
-        Command::Set(_) => (Subject::Setting, None),
+        Command::Restart(node) => (StepSubject::Restart, Some(*node)),
+        Command::RestartZone(_) => (StepSubject::ZoneUp, None),
+        Command::Heal | Command::HealLinks(_) => (StepSubject::Heal, None),
+        Command::Set(Setting::R(_)) => (StepSubject::Set("R"), None),
+        Command::Set(Setting::W(_)) => (StepSubject::Set("W"), None),
+        Command::Set(Setting::Mode(Strictness::Strict)) => (StepSubject::Strict, None),
+        Command::Set(Setting::Mode(Strictness::Sloppy)) => (StepSubject::Sloppy, None),
+        Command::Set(_) => (StepSubject::Setting, None),
         Command::Membership { change, .. } => match change {
-            Change::Join(member) => (Subject::Join, Some(member.node)),
-            Change::Leave(node) => (Subject::Leave, Some(*node)),
-            Change::Remove(node) => (Subject::Remove, Some(*node)),
-            Change::Replace { dead, .. } => (Subject::Replace, Some(*dead)),
-            Change::Replicas(_) => (Subject::Set("N"), None),
-            Change::Strategy(_) => (Subject::Tokens, None),
+            Change::Join(member) => (StepSubject::Join, Some(member.node)),
+            Change::Leave(node) => (StepSubject::Leave, Some(*node)),
+            Change::Remove(node) => (StepSubject::Remove, Some(*node)),
+            Change::Replace { dead, .. } => (StepSubject::Replace, Some(*dead)),
+            Change::Replicas(_) => (StepSubject::Set("N"), None),
+            Change::Strategy(_) => (StepSubject::Tokens, None),
         },
-        Command::Gossip(node, _) => (Subject::StartGossip, Some(*node)),
-        Command::Repair(node) => (Subject::StartRepair, Some(*node)),
-        Command::Workload(it) if it.is_off() => (Subject::TrafficOff, None),
-        Command::Workload(_) => (Subject::Traffic, None),
-        Command::Operation(_) => (Subject::Requests, None),
+        Command::Gossip(node, _) => (StepSubject::StartGossip, Some(*node)),
+        Command::Repair(node) => (StepSubject::StartRepair, Some(*node)),
+        Command::Workload(it) if it.is_off() => (StepSubject::TrafficOff, None),
+        Command::Workload(_) => (StepSubject::Traffic, None),
+        Command::Operation(_) => (StepSubject::Requests, None),
     }
 }
 
-fn is_command(step: &Step) -> bool {
-    matches!(step.kind, Kind::Fault | Kind::Command)
+fn is_command(step: &RunStep) -> bool {
+    matches!(step.kind, StepKind::Fault | StepKind::Command)
 }
 
 /// Commands at one time are one step if they do the same, or if no picture lies between them.
-fn command(line: &mut Timeline, at: &At<'_>, subject: Subject, node: Option<NodeId>) {
+fn command(line: &mut Timeline, at: &At<'_>, subject: StepSubject, node: Option<NodeId>) {
     let now = at.record.moment;
-    let is_same = |it: &Step| it.subject.is_like(subject);
+    let is_same = |it: &RunStep| it.subject.is_like(subject);
     // A node that joins during a partition is put on one of its sides.
-    let is_join = |it: &Step| it.end.time == now.time && it.subject == Subject::Join;
-    if subject == Subject::Partition
+    let is_join = |it: &RunStep| it.end.time == now.time && it.subject == StepSubject::Join;
+    if subject == StepSubject::Partition
         && let Some(step) = line.extend(&is_join)
     {
         return step.commands.push(at.id);
     }
     let joins =
-        |it: &Step| is_command(it) && (it.end == now || it.end.time == now.time && is_same(it));
+        |it: &RunStep| is_command(it) && (it.end == now || it.end.time == now.time && is_same(it));
     if line.extend(&joins).is_none() {
         line.open(at, subject);
     }
@@ -84,8 +86,8 @@ fn command(line: &mut Timeline, at: &At<'_>, subject: Subject, node: Option<Node
     }
     node.into_iter().for_each(|it| step.add_node(it));
     let joined = match (step.subject, subject) {
-        (Subject::Set("R"), Subject::Set("W")) => Subject::Set("R, W"),
-        (Subject::Wipe, Subject::Restart) => Subject::Wipe,
+        (StepSubject::Set("R"), StepSubject::Set("W")) => StepSubject::Set("R, W"),
+        (StepSubject::Wipe, StepSubject::Restart) => StepSubject::Wipe,
         _ => subject,
     };
     step.set_subject(joined, at);
@@ -104,8 +106,10 @@ pub(super) fn see(line: &mut Timeline, at: &At<'_>, open: Option<(RequestId, boo
             command(line, at, fault.as_ref().map_or(subject, |it| it.subject(at.trace)), node);
             if let Some(step) = line.steps.last_mut().filter(|_| fault.is_none()) {
                 if messages::is_restored_at_once(at.trace, at.id) {
-                    step.set_subject(Subject::NoEffect, at);
-                } else if let Some((request, is_get)) = open.filter(|_| step.kind == Kind::Fault) {
+                    step.set_subject(StepSubject::NoEffect, at);
+                } else if let Some((request, is_get)) =
+                    open.filter(|_| step.kind == StepKind::Fault)
+                {
                     step.set_during(request, is_get);
                 }
             }
@@ -128,8 +132,8 @@ pub(super) fn see(line: &mut Timeline, at: &At<'_>, open: Option<(RequestId, boo
         }
         // A link loses a message on its way, and the step's picture has to show that.
         TraceEvent::MessageLost { sent, why: Loss::Dropped } => {
-            let is_own = |it: &Step| {
-                matches!(it.subject, Subject::Message(Tampering::Drop, _))
+            let is_own = |it: &RunStep| {
+                matches!(it.subject, StepSubject::Message(Tampering::Drop, _))
                     && messages::Fault::of(at.trace, it.record).is_some_and(|it| it.sent == *sent)
             };
             if let Some(step) = line.find(&is_own) {
@@ -138,29 +142,34 @@ pub(super) fn see(line: &mut Timeline, at: &At<'_>, open: Option<(RequestId, boo
             return;
         }
         TraceEvent::CommandRefused { .. } => {
-            command(line, at, Subject::Rejected, None);
+            command(line, at, StepSubject::Rejected, None);
             return line.cue(at);
         }
-        TraceEvent::NodeStarted { boot } if now > Time::ZERO => (Subject::Restart, boot.node),
-        TraceEvent::NodeCrashed { node } => (Subject::Crash, *node),
+        TraceEvent::NodeStarted { boot } if now > Time::ZERO => (StepSubject::Restart, boot.node),
+        TraceEvent::NodeCrashed { node } => (StepSubject::Crash, *node),
         TraceEvent::DiskChanged { node, .. }
-        | TraceEvent::Noted { node, fact: Fact::SectorBroken { .. } } => (Subject::DataLoss, *node),
-        TraceEvent::Noted { node, fact: Fact::ChangeRefused { .. } } => (Subject::Rejected, *node),
+        | TraceEvent::Noted { node, fact: Fact::SectorCorrupted { .. } } => {
+            (StepSubject::DataLoss, *node)
+        }
+        TraceEvent::Noted { node, fact: Fact::ChangeRefused { .. } } => {
+            (StepSubject::Rejected, *node)
+        }
         TraceEvent::Noted { node, fact: Fact::RingFetched { .. } } => {
-            let is_restart = |it: &Step| {
-                matches!(it.subject, Subject::Restart | Subject::Wipe) && it.nodes.contains(node)
+            let is_restart = |it: &RunStep| {
+                matches!(it.subject, StepSubject::Restart | StepSubject::Wipe)
+                    && it.nodes.contains(node)
             };
             line.extend(&is_restart).into_iter().for_each(|it| it.record = at.id);
             return line.cue(at);
         }
-        TraceEvent::Noted { fact: Fact::NoRoom, .. } if !at.is_loaded => return line.cue(at),
+        TraceEvent::Noted { fact: Fact::DiskFull, .. } if !at.is_loaded => return line.cue(at),
         _ => return,
     };
     let step = match line.extend(&|it| is_command(it) && it.end.time == now) {
         // The start of a new node is part of its join.
         Some(step)
-            if subject == Subject::Restart
-                && matches!(step.subject, Subject::Join | Subject::Replace) =>
+            if subject == StepSubject::Restart
+                && matches!(step.subject, StepSubject::Join | StepSubject::Replace) =>
         {
             return;
         }
@@ -169,7 +178,7 @@ pub(super) fn see(line: &mut Timeline, at: &At<'_>, open: Option<(RequestId, boo
             let step = line.open(at, subject);
             step.add_node(node);
             step.set_subject(subject, at);
-            step.kind = Kind::Fault;
+            step.kind = StepKind::Fault;
             step
         }
     };
@@ -242,7 +251,6 @@ pub(super) fn lost(it: &Narrator<'_>, sent: EventId, why: Loss) -> Option<String
 
 /// What a suspected node did not respond to.
 pub(super) fn unanswered(because: &dynamo_core::id::Subject) -> String {
-    use dynamo_core::id::Subject;
     match because {
         Subject::Request(request) => format!("{}'s request", request.client),
         Subject::Poll(_) => "a membership poll".into(),

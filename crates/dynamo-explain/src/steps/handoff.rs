@@ -1,6 +1,6 @@
 //! Fallbacks and hints. A handoff ends when its hints are deleted.
 
-use dynamo_analysis::account::{Account, Claim, Obstacle, Words};
+use dynamo_analysis::account::{Account, Claim, MessageObstacle, Words};
 use dynamo_core::id::TaskKind;
 use dynamo_core::message::{MessageName, Write};
 use dynamo_core::{Endpoint, Fact, Key, Message, NodeId, Operation, Outcome, Strictness};
@@ -9,7 +9,7 @@ use dynamo_sim::transcript::stores_hint;
 use dynamo_sim::{TraceEvent, View, hold};
 
 use super::narrator::{MOST_READ, Narrator};
-use super::subject::{Kind, Subject};
+use super::subject::{StepKind, StepSubject};
 use super::timeline::{At, Timeline};
 use super::writes::Fate;
 
@@ -39,10 +39,10 @@ impl Handoff {
                     return;
                 }
                 let is_single = |kind| {
-                    let step = line.find(&|it| it.kind == kind || it.kind == Kind::Request);
+                    let step = line.find(&|it| it.kind == kind || it.kind == StepKind::Request);
                     step.filter(|it| line.steps[*it].kind == kind)
                 };
-                let request = is_single(Kind::Request).map(|it| &line.steps[it]);
+                let request = is_single(StepKind::Request).map(|it| &line.steps[it]);
                 if request.is_some_and(|it| it.requests.len() > 1) {
                     return;
                 }
@@ -53,12 +53,12 @@ impl Handoff {
                 });
                 let requests = request.map(|it| it.requests.clone()).unwrap_or_default();
                 if !is_waiting {
-                    let (step, is_new) = line.carry_on(at, Subject::Hint);
+                    let (step, is_new) = line.carry_on(at, StepSubject::Hint);
                     (step.record, step.key) = (at.id, Some(key.clone()));
-                    step.set_subject(Subject::Hint, at);
+                    step.set_subject(StepSubject::Hint, at);
                     step.requests.extend(requests.into_iter().filter(|_| is_new));
                     step.add_node(*node);
-                } else if let Some(step) = line.extend(&|it| it.kind == Kind::Request) {
+                } else if let Some(step) = line.extend(&|it| it.kind == StepKind::Request) {
                     step.record = at.id;
                 }
                 line.cue(at);
@@ -70,7 +70,7 @@ impl Handoff {
                     && let TraceEvent::MessageSent { name, message, .. } = event
                     && is_handoff(message)
                 {
-                    let (step, is_new) = line.carry_on(at, Subject::Handoff);
+                    let (step, is_new) = line.carry_on(at, StepSubject::Handoff);
                     self.told.retain(|_| !is_new);
                     step.start = step.start.min(*moment);
                     if !self.told.contains(&(name.from, name.to)) {
@@ -80,9 +80,9 @@ impl Handoff {
                     }
                 }
             }
-            TraceEvent::Noted { node, fact: Fact::HintForgotten { owner, key } } => {
+            TraceEvent::Noted { node, fact: Fact::HintDeleted { owner, key } } => {
                 self.hints.retain(|it| (it.0, it.1, &it.2) != (*node, *owner, key));
-                let Some(step) = line.find(&|it| it.kind == Kind::Handoff) else { return };
+                let Some(step) = line.find(&|it| it.kind == StepKind::Handoff) else { return };
                 if is_redirected(at.trace, at.id) {
                     return;
                 }
@@ -185,7 +185,7 @@ fn is_redirected(trace: &Trace, deletion: EventId) -> bool {
         TraceEvent::Noted { node, fact } => Some((*node, fact)),
         _ => None,
     };
-    let Some((holder, Fact::HintForgotten { owner, key })) = noted(deletion.0) else {
+    let Some((holder, Fact::HintDeleted { owner, key })) = noted(deletion.0) else {
         return false;
     };
     let earlier = (0..deletion.0).rev().take(MOST_READ).filter_map(noted);
@@ -211,6 +211,8 @@ fn reason(it: &Narrator<'_>, node: NodeId) -> Option<String> {
 
 /// Whether a claim is about a hold that the picture no longer shows.
 fn is_released(claim: &Claim, view: &View) -> bool {
-    let Claim::Undelivered { from, to, why: Obstacle::Held, .. } = claim else { return false };
+    let Claim::Undelivered { from, to, why: MessageObstacle::Held, .. } = claim else {
+        return false;
+    };
     hold::held(view).all(|(_, flight)| (flight.name.from, flight.name.to) != (*from, *to))
 }

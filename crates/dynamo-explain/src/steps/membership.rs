@@ -5,7 +5,7 @@ use dynamo_analysis::gossip;
 use dynamo_analysis::gossip::Spread;
 use dynamo_analysis::overview::rebalance::Rebalance;
 use dynamo_analysis::overview::shares::Shares;
-use dynamo_analysis::overview::{Hop, Telling};
+use dynamo_analysis::overview::{GossipHop, Telling};
 use dynamo_core::id::TaskKind;
 use dynamo_core::message::MessageName;
 use dynamo_core::{Change, Endpoint, Fact, Key, Message, NodeId, Operation};
@@ -14,7 +14,7 @@ use dynamo_sim::{TraceEvent, View, english};
 
 use super::narrator::{Narrator, named, noted};
 use super::obstacles::waits;
-use super::subject::{Kind, Subject};
+use super::subject::{StepKind, StepSubject};
 use super::timeline::{At, Timeline};
 use super::writes::Fate;
 use crate::phrases::members::{self, completed};
@@ -46,20 +46,22 @@ impl Changes {
                 if line.command.is_none_or(|it| it.1.time < at.record.moment.time) =>
             {
                 self.storing.push(*node);
-                let (step, is_new) = line.carry_on(at, Subject::Gossip);
+                let (step, is_new) = line.carry_on(at, StepSubject::Gossip);
                 step.record = at.id;
                 if is_new {
                     line.cue(at);
                 }
             }
-            TraceEvent::Noted { fact: Fact::RangesGiven { keys: 1.. }, .. } => {
+            TraceEvent::Noted { fact: Fact::RangesTransferred { keys: 1.. }, .. } => {
                 self.rebalance(line, at, 0);
             }
             TraceEvent::Noted { fact: Fact::ChangeInEffect { .. }, .. } => {
                 self.rebalance(line, at, 1);
             }
-            TraceEvent::Noted { fact: Fact::ReplicaDropped { .. } | Fact::Emptied, .. } => {
-                line.extend(&|it| it.kind == Kind::Rebalance);
+            TraceEvent::Noted {
+                fact: Fact::ReplicaDropped { .. } | Fact::Decommissioned, ..
+            } => {
+                line.extend(&|it| it.kind == StepKind::Rebalance);
             }
             TraceEvent::DiskCompleted { node, asked, .. }
                 if matches!(at.trace.operation(*asked), Some(Operation::Keep { .. })) =>
@@ -67,7 +69,7 @@ impl Changes {
                 let has_heard = self.storing.contains(node);
                 self.storing.retain(|it| it != node);
                 line.extend(&|it| {
-                    it.kind == Kind::Rebalance || it.kind == Kind::Gossip && has_heard
+                    it.kind == StepKind::Rebalance || it.kind == StepKind::Gossip && has_heard
                 });
             }
             _ => {}
@@ -75,11 +77,11 @@ impl Changes {
     }
 
     fn rebalance(&mut self, line: &mut Timeline, at: &At<'_>, part: usize) {
-        let (step, is_new) = line.carry_on(at, Subject::NewRing);
+        let (step, is_new) = line.carry_on(at, StepSubject::NewRing);
         self.told = self.told.map(|it| it && !is_new);
         step.record = at.id;
         if part == 0 {
-            step.set_subject(Subject::KeysMove, at);
+            step.set_subject(StepSubject::KeysMove, at);
         }
         if !std::mem::replace(&mut self.told[part], true) {
             line.cue(at);
@@ -236,10 +238,15 @@ pub(super) fn moves(view: &View, it: &Rebalance) -> String {
 }
 
 /// In Gossip: who knows of a change.
-pub(super) fn spread(view: &View, spread: &Spread, tellings: &[Telling], hops: &[Hop]) -> String {
+pub(super) fn spread(
+    view: &View,
+    spread: &Spread,
+    tellings: &[Telling],
+    hops: &[GossipHop],
+) -> String {
     let Some(last) = tellings.last() else { return news(view, &spread.change) };
     let Spread { informed, uninformed, .. } = spread;
-    let flying: Vec<Hop> =
+    let flying: Vec<GossipHop> =
         hops.iter().copied().filter(|hop| hop.is_in_flight(view.moment) && !hop.is_lost).collect();
     let runs = |node: &NodeId| is_running(view, *node);
     let can_hear = |node: &NodeId| informed.iter().any(|from| can_inform(view, *from, *node));
@@ -261,7 +268,7 @@ pub(super) fn spread(view: &View, spread: &Spread, tellings: &[Telling], hops: &
             let time = length(last.after);
             format!("Gossip between random pairs reached every node in {time}.{end}")
         }
-        _ if !flying.is_empty() => Hop::caption(view, &flying),
+        _ if !flying.is_empty() => GossipHop::caption(view, &flying),
         Some(_) if !uninformed.iter().any(runs) => {
             format!("Every running node knows, but not {others}.")
         }

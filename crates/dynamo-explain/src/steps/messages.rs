@@ -9,7 +9,7 @@ use dynamo_sim::trace::{Access, EventId, Record, Trace};
 use dynamo_sim::{Command, TraceEvent, hold};
 
 use super::narrator::{MOST_READ, Narrator};
-use super::subject::{Subject, Tampering};
+use super::subject::{StepSubject, Tampering};
 use super::timeline::{At, Timeline};
 use crate::phrases::{key_words, label};
 
@@ -86,8 +86,8 @@ impl Fault {
         }
     }
 
-    pub(crate) fn subject(&self, trace: &Trace) -> Subject {
-        Subject::Message(self.tampering, purpose(trace, self.sent))
+    pub(crate) fn subject(&self, trace: &Trace) -> StepSubject {
+        StepSubject::Message(self.tampering, purpose(trace, self.sent))
     }
 
     pub(crate) fn sentence(&self, it: &Narrator<'_>) -> Option<String> {
@@ -134,7 +134,7 @@ pub(super) fn see(line: &mut Timeline, at: &At<'_>) {
         }
         TraceEvent::DiskCompleted { .. } => {
             line.extend(&|step| {
-                let fault = matches!(step.subject, Subject::Message(Tampering::Release, _))
+                let fault = matches!(step.subject, StepSubject::Message(Tampering::Release, _))
                     .then(|| Fault::of(at.trace, step.record));
                 let written = fault.flatten().and_then(|it| stored(at.trace, step.record, it.sent));
                 written.is_some_and(|(id, _)| id == at.id)

@@ -11,7 +11,7 @@ use dynamo_sim::view::{NodeView, RequestView};
 use dynamo_sim::{TraceEvent, View, english};
 
 use super::naming::{Naming, Style};
-use super::timeline::Step;
+use super::timeline::RunStep;
 use crate::phrases::{Names, isolated, key_words, listed};
 
 /// How many records are searched for the other events of a request.
@@ -29,7 +29,7 @@ pub(crate) struct Narrator<'a> {
     /// The state below which the sentence is the caption. Diagrams and explanations have none.
     pub view: Option<&'a View>,
     pub audit: Option<&'a Audit>,
-    pub step: Option<&'a Step>,
+    pub step: Option<&'a RunStep>,
     /// The key whose versions the picture shows.
     pub focus: Option<&'a Key>,
 }

@@ -7,22 +7,22 @@
 use dynamo_analysis::overview::Mode;
 use dynamo_sim::{Run, Script};
 
-use super::{Kind, Step, lines};
+use super::{RunStep, StepKind, lines};
 
-const AUTOMATIC: [(Kind, &str); 9] = [
-    (Kind::Fault, "fault"),
-    (Kind::Hint, "hint"),
-    (Kind::Handoff, "handoff"),
-    (Kind::ReadRepair, "read-repair"),
-    (Kind::Comparison, "trees-differ"),
-    (Kind::Repair, "anti-entropy"),
-    (Kind::Collection, "tombstone-gc"),
-    (Kind::Gossip, "gossip"),
-    (Kind::Rebalance, "rebalance"),
+const AUTOMATIC: [(StepKind, &str); 9] = [
+    (StepKind::Fault, "fault"),
+    (StepKind::Hint, "hint"),
+    (StepKind::Handoff, "handoff"),
+    (StepKind::ReadRepair, "read-repair"),
+    (StepKind::Comparison, "trees-differ"),
+    (StepKind::Repair, "anti-entropy"),
+    (StepKind::Collection, "tombstone-gc"),
+    (StepKind::Gossip, "gossip"),
+    (StepKind::Rebalance, "rebalance"),
 ];
 
 /// The n-th automatic step of a kind after a command, or else the command's own step.
-pub type Target = Option<(Kind, usize)>;
+pub type Target = Option<(StepKind, usize)>;
 
 /// A caption, a mode, a view and a question, each of which can be missing.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -95,7 +95,7 @@ impl Note {
     }
 
     /// Makes it the note of a step, in a copy of the run's script.
-    pub fn write(&self, script: &mut Script, run: &Run, steps: &[Step], step: &Step) {
+    pub fn write(&self, script: &mut Script, run: &Run, steps: &[RunStep], step: &RunStep) {
         for (index, (line, target)) in anchors(run, steps, step).enumerate() {
             let comments = &mut script.lines[line].comments;
             comments.retain(|it| Note::parse(it).is_none_or(|it| it.0 != target));
@@ -106,7 +106,7 @@ impl Note {
     }
 
     /// What the script notes about a step.
-    pub fn of(run: &Run, steps: &[Step], step: &Step) -> Note {
+    pub fn of(run: &Run, steps: &[RunStep], step: &RunStep) -> Note {
         let mut all = Note::default();
         for (line, target) in anchors(run, steps, step) {
             let notes = run.script().lines[line].comments.iter().filter_map(|it| Note::parse(it));
@@ -125,7 +125,11 @@ impl Note {
 
 /// The lines that can hold a step's note, the nearest first, and how each refers to the step.
 /// Earlier commands count too, so that a note survives the insertion of a step.
-pub fn anchors(run: &Run, steps: &[Step], step: &Step) -> impl Iterator<Item = (usize, Target)> {
+pub fn anchors(
+    run: &Run,
+    steps: &[RunStep],
+    step: &RunStep,
+) -> impl Iterator<Item = (usize, Target)> {
     let mut count = 0;
     steps.iter().rev().filter(move |it| it.id <= step.id).flat_map(move |it| {
         count += usize::from(it.kind == step.kind && it.commands.is_empty());

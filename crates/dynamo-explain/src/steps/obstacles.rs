@@ -1,6 +1,6 @@
 //! Why a command does less than its reader expects. No record says so, but the state does.
 
-use dynamo_analysis::condition::{Obstacle, Stall};
+use dynamo_analysis::condition::{Stall, StorageObstacle};
 use dynamo_core::message::MessageName;
 use dynamo_core::{Change, ClientId, NodeId, Timer};
 use dynamo_sim::reach::{Sides, entries, is_running};
@@ -40,7 +40,7 @@ pub fn failed_transfer(view: &View, stall: &Stall) -> Option<String> {
     let (giver, obstacle) = stall.transfer?;
     let (giver, receiver) = (view.name(giver), named(view, stall.missing.iter().copied()));
     Some(match obstacle {
-        Obstacle::Full => format!("{receiver} has no room for the keys of {giver}"),
+        StorageObstacle::Full => format!("{receiver} has no room for the keys of {giver}"),
         _ => format!("{giver} cannot send its keys to {receiver}"),
     })
 }
@@ -49,10 +49,12 @@ pub fn failed_transfer(view: &View, stall: &Stall) -> Option<String> {
 pub fn repair_wait(view: &View, node: NodeId) -> Option<String> {
     let state = view.nodes.get(&node).filter(|state| state.timers.contains_key(&Timer::Repair))?;
     let (peer, _) = state.exchange?;
-    let fault = Obstacle::between(view, node, peer)?;
+    let fault = StorageObstacle::between(view, node, peer)?;
     // A full disk responds until it is sent a key.
     let is_of_peer = |name: &MessageName| [name.from, name.to].contains(&peer.into());
-    if fault == Obstacle::Full && view.flights.values().any(|flight| is_of_peer(&flight.name)) {
+    if fault == StorageObstacle::Full
+        && view.flights.values().any(|flight| is_of_peer(&flight.name))
+    {
         return None;
     }
     let (name, peer) = (view.name(node), view.name(peer));

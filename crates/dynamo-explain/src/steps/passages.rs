@@ -6,7 +6,7 @@ mod conflicts;
 mod hints;
 mod timeouts;
 
-use dynamo_analysis::wait::Wait;
+use dynamo_analysis::wait::TimerWait;
 use dynamo_core::{Duration, NodeId, RequestId};
 use dynamo_sim::trace::{EventId, Record, Trace};
 use dynamo_sim::{Moment, Time, TraceEvent};
@@ -35,13 +35,13 @@ pub struct Passage {
 #[allow(missing_docs, reason = "the variants explain their fields")]
 pub enum Plot {
     /// A node waits for responses, perhaps after its put has succeeded.
-    Unanswered { wait: Wait, succeeded: Option<RequestId> },
+    Unanswered { wait: TimerWait, succeeded: Option<RequestId> },
     /// After a timeout, it sends the request to fallbacks.
-    Fallback { wait: Wait, request: RequestId, fallbacks: Vec<NodeId> },
+    Fallback { wait: TimerWait, request: RequestId, fallbacks: Vec<NodeId> },
     /// After a timeout, it reports a failure.
-    GivesUp { wait: Wait, request: RequestId },
+    GivesUp { wait: TimerWait, request: RequestId },
     /// A hint waits for a scan or a probe, perhaps after the recovery that allows its handoff.
-    HintWaits { wait: Wait, recovery: Option<Recovery> },
+    HintWaits { wait: TimerWait, recovery: Option<Recovery> },
     /// Two gets return the versions of the same puts.
     BothRead { gets: [RequestId; 2], found: Vec<RequestId> },
     /// Two puts begin together.
@@ -64,7 +64,7 @@ pub(super) struct Passages {
     /// In the order of their starts.
     pub all: Vec<Passage>,
     /// In the order in which they expire. They do not overlap.
-    pub waits: Vec<Wait>,
+    pub waits: Vec<TimerWait>,
     pair: Option<conflicts::Pair>,
 }
 
@@ -92,10 +92,10 @@ impl Passages {
     }
 
     /// Only one timer is drawn at a time, so it begins after the previous one.
-    fn add_wait(&mut self, wait: &Wait) {
+    fn add_wait(&mut self, wait: &TimerWait) {
         let start = self.waits.last().map_or(wait.start, |last| last.due.max(wait.start));
         if start < wait.due {
-            self.waits.push(Wait { start, ..wait.clone() });
+            self.waits.push(TimerWait { start, ..wait.clone() });
         }
     }
 }

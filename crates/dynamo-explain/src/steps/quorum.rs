@@ -7,7 +7,7 @@ use dynamo_sim::trace::Access;
 
 use super::forwarding::is_takeover;
 use super::narrator::{Narrator, noted};
-use super::subject::Kind;
+use super::subject::StepKind;
 use super::timeline::{At, Timeline};
 
 #[derive(Clone, Debug, Default)]
@@ -40,7 +40,7 @@ impl Quorum {
                     _,
                     Fact::QuorumMet { .. }
                     | Fact::QuorumMissed { .. }
-                    | Fact::StandsIn { .. }
+                    | Fact::FallbackChosen { .. }
                     | Fact::HintKept { .. },
                 )),
             ) => {
@@ -59,8 +59,8 @@ impl Quorum {
     /// Returns false for a request of a batch, which has no captions of its own.
     fn cue(&mut self, line: &mut Timeline, at: &At<'_>) -> bool {
         let request = self.awaited.take();
-        let step =
-            line.find(&|step| step.kind == Kind::Request && step.requests == request.as_slice());
+        let step = line
+            .find(&|step| step.kind == StepKind::Request && step.requests == request.as_slice());
         if let Some(step) = step {
             line.cue_in(step, at);
         }

@@ -9,9 +9,9 @@ use dynamo_sim::{Moment, TraceEvent, english};
 
 use super::narrator::{Narrator, nodes, noted};
 use super::obstacles::kept_copy;
-use super::subject::{Kind, Subject};
-use super::timeline::{At, Step, Timeline};
-use super::writes::{Fate, Write};
+use super::subject::{StepKind, StepSubject};
+use super::timeline::{At, RunStep, Timeline};
+use super::writes::{EndedWrite, Fate};
 use crate::phrases::{key_words, length};
 
 /// The children of a node in a Merkle tree.
@@ -38,7 +38,7 @@ pub(super) struct Repairs {
 }
 
 /// The latest step goes on if it is of this kind and has just ended.
-fn continued<'a>(line: &'a mut Timeline, at: &At<'_>, subject: Subject) -> &'a mut Step {
+fn continued<'a>(line: &'a mut Timeline, at: &At<'_>, subject: StepSubject) -> &'a mut RunStep {
     let kind = subject.kind();
     if line.extend(&is_recent(at, kind)).is_none() {
         line.open(at, subject);
@@ -47,7 +47,7 @@ fn continued<'a>(line: &'a mut Timeline, at: &At<'_>, subject: Subject) -> &'a m
     &mut line.steps[index]
 }
 
-fn is_recent(at: &At<'_>, kind: Kind) -> impl Fn(&Step) -> bool {
+fn is_recent(at: &At<'_>, kind: StepKind) -> impl Fn(&RunStep) -> bool {
     let now = at.record.moment.time;
     move |it| it.kind == kind && now <= it.end.time + TOGETHER
 }
@@ -56,7 +56,7 @@ impl Repairs {
     /// In a busy cluster, trees differ all the time, so repairs are no steps.
     pub(crate) fn see(&mut self, line: &mut Timeline, at: &At<'_>, is_busy: bool) {
         match &at.record.event {
-            TraceEvent::Noted { node, fact: Fact::ExchangeBegun { .. } } => {
+            TraceEvent::Noted { node, fact: Fact::AntiEntropyStarted { .. } } => {
                 self.comparing.retain(|(other, _)| other != node);
                 self.comparing.push((*node, false));
             }
@@ -64,16 +64,16 @@ impl Repairs {
                 if let (Endpoint::Node(from), Endpoint::Node(to)) = (name.from, name.to)
                     && self.compare(at, [from, to], message)
                     && !is_busy
-                    && !line.steps.last().is_some_and(is_recent(at, Kind::Repair))
+                    && !line.steps.last().is_some_and(is_recent(at, StepKind::Repair))
                 {
-                    let step = continued(line, at, Subject::TreesDiffer);
+                    let step = continued(line, at, StepSubject::TreesDiffer);
                     (step.record, step.key) = (at.id, message.key().cloned());
                     line.cue(at);
                 }
             }
             _ if is_busy => {}
             TraceEvent::Noted { node, fact: Fact::KeyRepaired { key, with } } => {
-                let step = continued(line, at, Subject::AntiEntropy);
+                let step = continued(line, at, StepSubject::AntiEntropy);
                 let is_new = [node, with].iter().any(|it| !step.nodes.contains(it));
                 (step.record, step.key) = (at.id, Some(key.clone()));
                 [*node, *with].into_iter().for_each(|it| step.add_node(it));
@@ -82,14 +82,14 @@ impl Repairs {
                 }
             }
             // With fewer hashes, the trees had no level to descend.
-            TraceEvent::Noted { fact: Fact::ExchangeEnded { keys: 1.., hashes, .. }, .. }
-                if *hashes > FAN_OUT =>
-            {
-                continued(line, at, Subject::AntiEntropy).record = at.id;
+            TraceEvent::Noted {
+                fact: Fact::AntiEntropyEnded { keys: 1.., hashes, .. }, ..
+            } if *hashes > FAN_OUT => {
+                continued(line, at, StepSubject::AntiEntropy).record = at.id;
                 line.cue(at);
             }
-            TraceEvent::Noted { node, fact: Fact::TombstoneReaped { key } } => {
-                let step = continued(line, at, Subject::Collection);
+            TraceEvent::Noted { node, fact: Fact::TombstoneCollected { key } } => {
+                let step = continued(line, at, StepSubject::Collection);
                 step.nodes.retain(|_| step.key.as_ref() == Some(key));
                 (step.record, step.key) = (at.id, Some(key.clone()));
                 step.add_node(*node);
@@ -106,7 +106,7 @@ impl Repairs {
             {
                 let (now, soon) = (at.record.moment.time, Duration::millis(50));
                 let step = line.find(&|it| {
-                    it.kind == Kind::ReadRepair
+                    it.kind == StepKind::ReadRepair
                         && it.nodes.contains(node)
                         && now <= it.end.time + soon
                 });
@@ -136,7 +136,7 @@ impl Repairs {
 
 /// The nodes of the step if the record has ended it, or else the record's own.
 fn affected(it: &Narrator<'_>, own: Endpoint) -> (String, usize) {
-    let is_over = |step: &&Step| it.view.is_some_and(|view| step.end <= view.moment);
+    let is_over = |step: &&RunStep| it.view.is_some_and(|view| step.end <= view.moment);
     match it.step.filter(is_over).filter(|step| step.record == it.id) {
         Some(step) => (nodes(it.names, &step.nodes), step.nodes.len()),
         None => (it.names.endpoint(own), 1),
@@ -185,7 +185,7 @@ pub(super) fn synchronized(
     key: &Key,
 ) -> Option<String> {
     // A node notes the repair of a key even if its disk has refused it.
-    if Write::behind(it.trace, it.id).is_some_and(|write| write.fate == Fate::DiskFull) {
+    if EndedWrite::behind(it.trace, it.id).is_some_and(|write| write.fate == Fate::DiskFull) {
         return Some(refused(&it.names.endpoint(by)));
     }
     let (own, other) = (it.replica(by, key)?, it.replica(with.into(), key)?);
@@ -214,7 +214,7 @@ pub(super) fn refused(node: &str) -> String {
 
 /// What a full disk has prevented.
 pub(super) fn no_room(narrator: &Narrator<'_>, by: &str) -> String {
-    match Write::behind(narrator.trace, narrator.id) {
+    match EndedWrite::behind(narrator.trace, narrator.id) {
         Some(write) if write.repairer().is_some() => refused(by),
         Some(write) if write.is_cleanup() => {
             kept_copy(&narrator.names.endpoint(write.from), &key_words(&write.slot.key), by)

@@ -9,8 +9,8 @@ use dynamo_sim::trace::{Access, Ended, EventId, Loss, Started};
 use dynamo_sim::{Command, Time, TraceEvent};
 
 use super::narrator::noted;
-use super::subject::{Kind, Subject};
-use super::timeline::{At, Step, Timeline};
+use super::subject::{StepKind, StepSubject};
+use super::timeline::{At, RunStep, Timeline};
 
 /// More requests in flight than this are a batch.
 const MOST_CONCURRENT: usize = 2;
@@ -68,7 +68,7 @@ fn request_of(at: &At<'_>) -> Option<RequestId> {
             _,
             Some((
                 _,
-                Fact::StandsIn { request, .. }
+                Fact::FallbackChosen { request, .. }
                 | Fact::QuorumMet { request, .. }
                 | Fact::Conflict { request, .. }
                 | Fact::ReadRepair { request, .. },
@@ -105,10 +105,10 @@ impl Requests {
             });
         }
         // A forward has a caption, but does not move its step: the end times are a stored format.
-        if let Some((_, Fact::HandsOn { request, .. } | Fact::Chooses { request, .. })) =
+        if let Some((_, Fact::Forwarded { request, .. } | Fact::CoordinatorChosen { request, .. })) =
             noted(at.record)
             && self.followed.iter().any(|own| own.id == *request && own.phase != Phase::Ended)
-            && let Some(step) = line.find(&is_of(Kind::Request, *request))
+            && let Some(step) = line.find(&is_of(StepKind::Request, *request))
             && line.steps[step].requests.len() == 1
         {
             line.steps[step].record = at.id;
@@ -119,8 +119,8 @@ impl Requests {
             &at.record.event
             && let Some(Operation::Update { request, .. }) = at.trace.operation(*asked)
             && self.followed.iter().any(|own| own.id == *request && own.phase == Phase::Ended)
-            && let Some(step) = line.find(&is_of(Kind::Request, *request))
-            && line.steps[step].subject == Subject::PutTimedOut
+            && let Some(step) = line.find(&is_of(StepKind::Request, *request))
+            && line.steps[step].subject == StepSubject::PutTimedOut
         {
             line.cue_in(line.steps.len() - 1, at);
         }
@@ -128,7 +128,7 @@ impl Requests {
         let Some(index) = self.followed.iter().position(|it| it.id == id) else {
             // A workload's step ends with its last response.
             if let TraceEvent::OperationEnded { .. } = at.record.event {
-                line.extend(&|it| it.kind == Kind::Traffic);
+                line.extend(&|it| it.kind == StepKind::Traffic);
             }
             return;
         };
@@ -156,19 +156,19 @@ impl Requests {
         self.is_reading = matches!(started.access, Access::Get { .. });
         self.followed[index].is_get = self.is_reading;
         let batch = line.find(&|it| !it.commands.is_empty()).filter(|it| {
-            let Step { kind, key, .. } = &line.steps[*it];
-            *kind == Kind::Request
+            let RunStep { kind, key, .. } = &line.steps[*it];
+            *kind == StepKind::Request
                 && (self.is_batch() || is_close && key.as_ref() != Some(&started.key))
         });
         let subject = match (batch.map(|it| line.steps[it].subject), &started.access) {
-            (Some(Subject::Requests), _) => Subject::Requests,
-            (Some(before), _) if before.only_reads() != self.is_reading => Subject::Requests,
-            (Some(_), Access::Get { .. }) => Subject::Gets,
-            (Some(_), Access::Put { .. }) => Subject::Puts,
-            (None, Access::Get { .. }) => Subject::Get(client),
-            (None, Access::Put { value: None, .. }) => Subject::Delete,
-            (None, Access::Put { replaces, .. }) if replaces.len() > 1 => Subject::Merge,
-            (None, Access::Put { .. }) => Subject::Put,
+            (Some(StepSubject::Requests), _) => StepSubject::Requests,
+            (Some(before), _) if before.only_reads() != self.is_reading => StepSubject::Requests,
+            (Some(_), Access::Get { .. }) => StepSubject::Gets,
+            (Some(_), Access::Put { .. }) => StepSubject::Puts,
+            (None, Access::Get { .. }) => StepSubject::Get(client),
+            (None, Access::Put { value: None, .. }) => StepSubject::Delete,
+            (None, Access::Put { replaces, .. }) if replaces.len() > 1 => StepSubject::Merge,
+            (None, Access::Put { .. }) => StepSubject::Put,
         };
         let step = match batch {
             Some(index) => line.resume(index),
@@ -190,18 +190,18 @@ impl Requests {
         // While a message is held, the picture of the response shows the race.
         request.is_closed |= !line.held.is_empty();
         let (id, is_get) = (request.id, request.is_get);
-        let Some(step) = line.find(&is_of(Kind::Request, id)) else { return };
+        let Some(step) = line.find(&is_of(StepKind::Request, id)) else { return };
         let step = line.resume(step);
         let has_failed = matches!(ended, Ended::Failed(_) | Ended::Unknown(_));
         (step.record, step.failures) = (at.id, step.failures + usize::from(has_failed));
         match ended {
             _ if step.requests.len() > 1 => {}
             Ended::Found { siblings } if siblings.len() > 1 => {
-                step.set_subject(Subject::Siblings, at)
+                step.set_subject(StepSubject::Siblings, at)
             }
-            Ended::Failed(_) if !is_get => step.set_subject(Subject::PutFailed, at),
-            Ended::Unknown(_) => step.set_subject(Subject::PutTimedOut, at),
-            Ended::Failed(_) => step.set_subject(Subject::GetFailed, at),
+            Ended::Failed(_) if !is_get => step.set_subject(StepSubject::PutFailed, at),
+            Ended::Unknown(_) => step.set_subject(StepSubject::PutTimedOut, at),
+            Ended::Failed(_) => step.set_subject(StepSubject::GetFailed, at),
             _ => {}
         }
         let is_open = |it: &Request| it.phase != Phase::Ended && step.requests.contains(&it.id);
@@ -209,14 +209,14 @@ impl Requests {
             line.cue(at);
         }
         // The last picture of a get is its repair, even if that was quicker than the response.
-        if let Some(repair) = line.find(&is_of(Kind::ReadRepair, id)) {
+        if let Some(repair) = line.find(&is_of(StepKind::ReadRepair, id)) {
             let end = &mut line.resume(repair).end;
             *end = dynamo_sim::Moment::at(end.time + Duration::micros(1));
         }
     }
 }
 
-fn is_of(kind: Kind, request: RequestId) -> impl Fn(&Step) -> bool {
+fn is_of(kind: StepKind, request: RequestId) -> impl Fn(&RunStep) -> bool {
     move |step| step.kind == kind && step.requests.contains(&request)
 }
 
@@ -224,7 +224,7 @@ impl Request {
     /// Reads a record between the request and its last effect.
     fn follow(&mut self, line: &mut Timeline, at: &At<'_>) {
         let (id, before) = (self.id, self.phase);
-        let own = line.find(&is_of(Kind::Request, id));
+        let own = line.find(&is_of(StepKind::Request, id));
         let key = own.and_then(|it| line.steps[it].key.clone());
         let is_batch = own.is_some_and(|it| line.steps[it].requests.len() > MOST_CONCURRENT);
         let own = own.filter(|it| line.steps[*it].requests.len() == 1);
@@ -238,11 +238,11 @@ impl Request {
                 let is_to_replica = is_write || matches!(**message, Message::Read(_));
                 is_to_replica && advance(Phase::Sent, Phase::Waiting) && is_write
             }
-            (_, Some(Fact::StandsIn { fallback, .. })) => {
+            (_, Some(Fact::FallbackChosen { fallback, .. })) => {
                 self.fallbacks.push(*fallback);
                 self.is_closed |= before == Phase::Ended && self.is_get;
                 if before == Phase::Ended && !self.is_get && !is_batch {
-                    let step = line.carry_on(at, Subject::Fallback).0;
+                    let step = line.carry_on(at, StepSubject::Fallback).0;
                     (step.record, step.key) = (at.id, key);
                     if !step.requests.contains(&id) {
                         step.requests.push(id);
@@ -271,18 +271,19 @@ impl Request {
                 if self.is_get
                     && at.trace.message(*sent).is_some_and(|it| it.1.as_write().is_some()) =>
             {
-                if let Some(step) = line.find(&is_of(Kind::ReadRepair, id)) {
+                if let Some(step) = line.find(&is_of(StepKind::ReadRepair, id)) {
                     let step = line.resume(step);
                     step.record = at.id;
-                    step.set_subject(Subject::RepairLost, at);
+                    step.set_subject(StepSubject::RepairLost, at);
                 }
                 return;
             }
             // The picture explains a message that ends at a partition or a dead node.
             (TraceEvent::MessageLost { sent, why }, _) => {
                 // A step must not end on the announcement of a fallback that got nothing.
-                if let Some(step) = line.steps.last_mut().filter(|step| is_of(Kind::Hint, id)(step))
-                    && step.subject == Subject::Fallback
+                if let Some(step) =
+                    line.steps.last_mut().filter(|step| is_of(StepKind::Hint, id)(step))
+                    && step.subject == StepSubject::Fallback
                     && at.trace.message(*sent).is_some_and(|(_, lost)| hint_owner(lost).is_some())
                 {
                     step.record = at.id;
@@ -303,10 +304,15 @@ impl Request {
 }
 
 /// The step in which a get repairs a node.
-fn repair<'a>(line: &'a mut Timeline, at: &At<'_>, get: RequestId, node: NodeId) -> &'a mut Step {
-    let step = match line.find(&is_of(Kind::ReadRepair, get)) {
+fn repair<'a>(
+    line: &'a mut Timeline,
+    at: &At<'_>,
+    get: RequestId,
+    node: NodeId,
+) -> &'a mut RunStep {
+    let step = match line.find(&is_of(StepKind::ReadRepair, get)) {
         Some(index) => line.resume(index),
-        None => line.open(at, Subject::ReadRepair),
+        None => line.open(at, StepSubject::ReadRepair),
     };
     (step.record, step.requests) = (at.id, Vec::from([get]));
     step.add_node(node);

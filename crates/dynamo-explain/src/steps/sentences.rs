@@ -153,18 +153,20 @@ pub(crate) fn decision(it: &Narrator<'_>, actor: Endpoint, fact: &Fact) -> Optio
                 key_words(key)
             )
         }
-        Fact::HandsOn { .. } | Fact::Chooses { .. } if let Some(text) = forwarding::forward(it) => {
+        Fact::Forwarded { .. } | Fact::CoordinatorChosen { .. }
+            if let Some(text) = forwarding::forward(it) =>
+        {
             text
         }
-        Fact::HandsOn { request, to } => format!(
+        Fact::Forwarded { request, to } => format!(
             "{by} is not a replica of the key and forwards {}'s request to {}.",
             request.client,
             name(to)
         ),
-        Fact::KnowsAlready { request } => {
+        Fact::DuplicateIgnored { request } => {
             format!("{by} ignores a duplicate of {}'s request.", request.client)
         }
-        Fact::Refuses { request, why } => {
+        Fact::RequestRejected { request, why } => {
             format!("{by} rejects {}'s request: {}.", request.client, refusal(why))
         }
         Fact::QuorumMet { request, answers } => {
@@ -181,30 +183,30 @@ pub(crate) fn decision(it: &Narrator<'_>, actor: Endpoint, fact: &Fact) -> Optio
                 request.client
             )
         }
-        Fact::LateAnswer { request, from } if actor == (*from).into() => {
+        Fact::LateResponse { request, from } if actor == (*from).into() => {
             format!("{by}'s disk responds after the result was sent to {}.", request.client)
         }
-        Fact::LateAnswer { request, from } => {
+        Fact::LateResponse { request, from } => {
             format!("{} responds after the result was sent to {}.", name(from), request.client)
         }
-        Fact::LeavesBehind { key, primary, .. } => {
+        Fact::WriteMissed { key, primary, .. } => {
             format!(
                 "{by} got no acknowledgement from {}, whose replica of {} may be stale.",
                 name(primary),
                 key_words(key)
             )
         }
-        Fact::SeemsDown { node, because } => {
+        Fact::Suspected { node, because } => {
             format!(
                 "{by} suspects that {} is down: no response to {}.",
                 name(node),
                 faults::unanswered(because)
             )
         }
-        Fact::SeemsUp { node } => {
+        Fact::SuspicionCleared { node } => {
             format!("{by} receives a message from {} and no longer suspects it.", name(node))
         }
-        Fact::StandsIn { fallback, missing, .. } => {
+        Fact::FallbackChosen { fallback, missing, .. } => {
             handoff::fallback(it, actor, *fallback, *missing)
         }
         Fact::HintKept { owner, key } => {
@@ -212,7 +214,7 @@ pub(crate) fn decision(it: &Narrator<'_>, actor: Endpoint, fact: &Fact) -> Optio
             forwarding::own_hint(it, actor, what, *owner)
                 .unwrap_or_else(|| handoff::kept(it, actor, what, *owner))
         }
-        Fact::HintOffered { owner, key } => format!(
+        Fact::HintSent { owner, key } => format!(
             "{by} sends its hinted replica of {} to {} (hinted handoff).",
             key_words(key),
             name(owner)
@@ -222,8 +224,8 @@ pub(crate) fn decision(it: &Narrator<'_>, actor: Endpoint, fact: &Fact) -> Optio
             name(owner),
             it.replica((*owner).into(), key).map(|_| key_words(key))?
         ),
-        Fact::HintForgotten { owner, key } => handoff::complete(it, by, *owner, key)?,
-        Fact::HintGrew { owner, key } => format!(
+        Fact::HintDeleted { owner, key } => handoff::complete(it, by, *owner, key)?,
+        Fact::HintUpdated { owner, key } => format!(
             "{by} keeps its hint for {}: {} was updated during the handoff.",
             name(owner),
             key_words(key)
@@ -233,7 +235,7 @@ pub(crate) fn decision(it: &Narrator<'_>, actor: Endpoint, fact: &Fact) -> Optio
             request.client
         ),
         Fact::ReadRepair { request, node, .. } => repair::read_repair(it, actor, *request, *node),
-        Fact::AsksDurably { request, node } => format!(
+        Fact::DurableWriteRequested { request, node } => format!(
             "{} is chosen to store {}'s write durably; the other replicas may buffer it.",
             name(node),
             request.client
@@ -246,18 +248,18 @@ pub(crate) fn decision(it: &Narrator<'_>, actor: Endpoint, fact: &Fact) -> Optio
             "{by} truncates the vector clock, dropping its oldest entry, {}:{counter}.",
             name(node)
         ),
-        Fact::Overruled { request } => format!(
+        Fact::WriteDiscarded { request } => format!(
             "Last write wins: {by} silently discards {}'s write for one with a later timestamp.",
             request.client
         ),
-        Fact::Chooses { request, to, choice: CoordinatorChoice::Fastest } => {
+        Fact::CoordinatorChosen { request, to, choice: CoordinatorChoice::Fastest } => {
             format!(
                 "{by} forwards {}'s put to {}, which responded fastest to the previous get.",
                 request.client,
                 name(to)
             )
         }
-        Fact::Chooses { request, to, .. } => format!(
+        Fact::CoordinatorChosen { request, to, .. } => format!(
             "{by} forwards {}'s put to {}, the first reachable node in the preference list.",
             request.client,
             name(to)
@@ -272,42 +274,42 @@ pub(crate) fn decision(it: &Narrator<'_>, actor: Endpoint, fact: &Fact) -> Optio
                 mean = length(*mean)
             )
         }
-        Fact::AnswersAgain { request } => format!(
+        Fact::ResponseResent { request } => format!(
             "{by} has already processed {}'s request and resends the response.",
             request.client
         ),
-        Fact::Drives { to, .. } => format!(
+        Fact::ClientRouted { to, .. } => format!(
             "{by} sends its request directly to {}, a node in the preference list.",
             name(to)
         ),
-        Fact::LearnsRing { from, epoch } => format!(
+        Fact::RingReceived { from, epoch } => format!(
             "{by} fetches the ring (epoch {epoch}) from {} to route its own requests.",
             name(from)
         ),
-        Fact::NothingThere { request, places } => format!(
+        Fact::NotFound { request, places } => format!(
             "{by} returns “not found” to {}: the key is absent from {places} of the replicas.",
             request.client
         ),
-        Fact::OutOfReach { request, answers, needed } => {
+        Fact::QuorumUnreachable { request, answers, needed } => {
             format!(
                 "{by} fails {}'s get: too few replicas have the key ({answers} so far, R = \
                  {needed}).",
                 request.client
             )
         }
-        Fact::TombstoneStays { key, node } if actor == (*node).into() => {
+        Fact::TombstoneRetained { key, node } if actor == (*node).into() => {
             format!(
                 "{by} keeps the tombstone of {}: its local garbage collection check failed.",
                 key_words(key)
             )
         }
-        Fact::TombstoneStays { key, node } => format!(
+        Fact::TombstoneRetained { key, node } => format!(
             "{by} keeps the tombstone of {}: {} has not agreed to garbage-collect it.",
             key_words(key),
             name(node)
         ),
-        Fact::TombstoneReaped { key } => repair::collected(it, actor, key),
-        Fact::BackgroundSlows { slices } => format!(
+        Fact::TombstoneCollected { key } => repair::collected(it, actor, key),
+        Fact::BackgroundThrottled { slices } => format!(
             "Disk latency is high: {by} throttles background tasks to {} per second.",
             english::counted(*slices, "slice")
         ),
@@ -336,11 +338,11 @@ pub(crate) fn decision(it: &Narrator<'_>, actor: Endpoint, fact: &Fact) -> Optio
         Fact::RangesConfirmed { from, ranges } => {
             format!("{by} accepts {} from {}.", english::counted(*ranges, "range"), name(from))
         }
-        Fact::RangesGiven { keys } => format!(
+        Fact::RangesTransferred { keys } => format!(
             "{by} has finished transferring its ranges ({}).",
             english::counted(*keys, "replica")
         ),
-        Fact::NotMine { key, .. } => format!(
+        Fact::NotAReplica { key, .. } => format!(
             "{by} rejects a request for {}: it is not a replica of that key.",
             key_words(key)
         ),
@@ -353,7 +355,7 @@ pub(crate) fn decision(it: &Narrator<'_>, actor: Endpoint, fact: &Fact) -> Optio
             name(owner),
             key_words(key)
         ),
-        Fact::Emptied => format!("{by} has left the ring and no longer stores any data."),
+        Fact::Decommissioned => format!("{by} has left the ring and no longer stores any data."),
         Fact::FetchesRing => {
             format!("{by} lost the ring with its disk, and fetches it before serving requests.")
         }
@@ -367,7 +369,7 @@ pub(crate) fn decision(it: &Narrator<'_>, actor: Endpoint, fact: &Fact) -> Optio
             key_words(key)
         ),
         Fact::FenceLifted => format!("{by} has discarded all its data and may join again."),
-        Fact::RepairBegun { peers } => {
+        Fact::RepairStarted { peers } => {
             format!("{by} starts a repair of its ranges with {}.", english::counted(*peers, "node"))
         }
         Fact::RepairEnded { failed: None, .. } => {
@@ -376,15 +378,15 @@ pub(crate) fn decision(it: &Narrator<'_>, actor: Endpoint, fact: &Fact) -> Optio
         Fact::RepairEnded { failed: Some(node), .. } => {
             format!("{by} could not complete its repair: it failed at {}.", name(node))
         }
-        Fact::NoRoom => repair::no_room(it, by),
-        Fact::SectorBroken { slot } => format!(
+        Fact::DiskFull => repair::no_room(it, by),
+        Fact::SectorCorrupted { slot } => format!(
             "{by} finds its replica of {} corrupted and treats it as missing.",
             key_words(&slot.key)
         ),
         Fact::TreesBuilt { keys } => {
             format!("{by} builds its Merkle trees ({}).", english::counted(*keys, "key"))
         }
-        Fact::ExchangeBegun { with, ranges } => {
+        Fact::AntiEntropyStarted { with, ranges } => {
             format!(
                 "Anti-entropy: {by} and {} compare Merkle trees for {}.",
                 name(with),
@@ -392,7 +394,7 @@ pub(crate) fn decision(it: &Narrator<'_>, actor: Endpoint, fact: &Fact) -> Optio
             )
         }
         Fact::KeyRepaired { key, with } => repair::synchronized(it, actor, *with, key)?,
-        Fact::ExchangeEnded { with, end, keys, hashes, bytes } => match end {
+        Fact::AntiEntropyEnded { with, end, keys, hashes, bytes } => match end {
             ExchangeEnd::Agreed => repair::cost(it, actor, *with, [*keys, *hashes, *bytes]),
             ExchangeEnd::Silent => {
                 format!("{by} aborts anti-entropy: {} did not respond.", name(with))

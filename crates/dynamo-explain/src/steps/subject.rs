@@ -9,7 +9,7 @@ const MOST_NAMED: usize = 3;
 
 /// The mechanism that a step belongs to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kind {
+pub enum StepKind {
     /// A request of the script, or a batch of them.
     Request,
     /// A command that breaks something.
@@ -65,7 +65,7 @@ impl Tampering {
 /// What a step is about.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[expect(missing_docs, reason = "`name` says it")]
-pub enum Subject {
+pub enum StepSubject {
     Put,
     Delete,
     Merge,
@@ -129,14 +129,14 @@ pub enum Subject {
     KeysMove,
 }
 
-impl Subject {
+impl StepSubject {
     /// The mechanism that it belongs to.
-    pub fn kind(self) -> Kind {
-        use Subject::*;
+    pub fn kind(self) -> StepKind {
+        use StepSubject::*;
         match self {
             Put | Delete | Merge | Get(_) | Siblings | PutFailed | PutTimedOut | GetFailed
-            | Puts | Gets | Requests => Kind::Request,
-            Message(Tampering::Release, _) | Machine { is_fault: false, .. } => Kind::Command,
+            | Puts | Gets | Requests => StepKind::Request,
+            Message(Tampering::Release, _) | Machine { is_fault: false, .. } => StepKind::Command,
             Crash
             | Wipe
             | Corruption
@@ -147,46 +147,56 @@ impl Subject {
             | Machine { .. }
             | Message(..)
             | FutureMessage
-            | NoEffect => Kind::Fault,
+            | NoEffect => StepKind::Fault,
             Restart | ZoneUp | Heal | Set(_) | Strict | Sloppy | Setting | Join | Leave
             | Remove | Replace | Tokens | StartGossip | StartRepair | TrafficOff | Rejected => {
-                Kind::Command
+                StepKind::Command
             }
-            Traffic => Kind::Traffic,
-            Fallback | Hint => Kind::Hint,
-            Handoff => Kind::Handoff,
-            ReadRepair | RepairLost => Kind::ReadRepair,
-            TreesDiffer => Kind::Comparison,
-            AntiEntropy => Kind::Repair,
-            Collection => Kind::Collection,
-            Gossip => Kind::Gossip,
-            NewRing | KeysMove => Kind::Rebalance,
+            Traffic => StepKind::Traffic,
+            Fallback | Hint => StepKind::Hint,
+            Handoff => StepKind::Handoff,
+            ReadRepair | RepairLost => StepKind::ReadRepair,
+            TreesDiffer => StepKind::Comparison,
+            AntiEntropy => StepKind::Repair,
+            Collection => StepKind::Collection,
+            Gossip => StepKind::Gossip,
+            NewRing | KeysMove => StepKind::Rebalance,
         }
     }
 
     /// Whether two commands at one time do the same, and so are one step.
-    pub(super) fn is_like(self, other: Subject) -> bool {
+    pub(super) fn is_like(self, other: StepSubject) -> bool {
         match (self, other) {
-            (Subject::Set(_), Subject::Set(_)) => true,
-            (Subject::Message(one, _), Subject::Message(other, _)) => one == other,
+            (StepSubject::Set(_), StepSubject::Set(_)) => true,
+            (StepSubject::Message(one, _), StepSubject::Message(other, _)) => one == other,
             _ => self == other,
         }
     }
 
     /// Whether all requests of its step are gets.
     pub(super) fn only_reads(self) -> bool {
-        matches!(self, Subject::Get(_) | Subject::Siblings | Subject::GetFailed | Subject::Gets)
+        matches!(
+            self,
+            StepSubject::Get(_)
+                | StepSubject::Siblings
+                | StepSubject::GetFailed
+                | StepSubject::Gets
+        )
     }
 
     /// The name on the time bar of a step with so many requests, or else with these nodes.
     pub(super) fn label(self, requests: usize, nodes: &[NodeId], names: Names<'_>) -> String {
         let name = self.name();
         match (self, nodes.len()) {
-            (Subject::Get(client), _) => format!("{client} {name}"),
-            (Subject::Puts | Subject::Gets | Subject::Requests, _) => format!("{requests} {name}"),
-            (Subject::Message(_, purpose), _) => format!("{name} {purpose}"),
-            (Subject::Set(setting), _) => format!("{name} {setting}"),
-            (_, count) if count == 0 || !matches!(self.kind(), Kind::Fault | Kind::Command) => {
+            (StepSubject::Get(client), _) => format!("{client} {name}"),
+            (StepSubject::Puts | StepSubject::Gets | StepSubject::Requests, _) => {
+                format!("{requests} {name}")
+            }
+            (StepSubject::Message(_, purpose), _) => format!("{name} {purpose}"),
+            (StepSubject::Set(setting), _) => format!("{name} {setting}"),
+            (_, count)
+                if count == 0 || !matches!(self.kind(), StepKind::Fault | StepKind::Command) =>
+            {
                 name.into()
             }
             (_, 1..=MOST_NAMED) => {
@@ -198,7 +208,7 @@ impl Subject {
     }
 
     fn name(self) -> &'static str {
-        use Subject::*;
+        use StepSubject::*;
         match self {
             Put => "put",
             Delete => "delete",

@@ -5,7 +5,7 @@ use dynamo_sim::script::Cut;
 use dynamo_sim::trace::{EventId, Record, Trace};
 use dynamo_sim::{Command, Moment, TraceEvent};
 
-use super::subject::{Kind, Subject};
+use super::subject::{StepKind, StepSubject};
 use crate::phrases::{Names, is_unconfirmed};
 
 /// How many steps are searched for one that goes on.
@@ -13,13 +13,13 @@ const MOST_SEARCHED: usize = 64;
 
 /// One step of a run.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Step {
+pub struct RunStep {
     /// Its first record.
     pub id: EventId,
     /// What it is about.
-    pub subject: Subject,
+    pub subject: StepSubject,
     /// Its mechanism. What no command has asked for is a fault, even a restart.
-    pub kind: Kind,
+    pub kind: StepKind,
     /// When it begins, which can be before the previous step ends.
     pub start: Moment,
     /// The moment of its still picture.
@@ -64,7 +64,7 @@ pub(super) struct At<'a> {
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Timeline {
-    pub steps: Vec<Step>,
+    pub steps: Vec<RunStep>,
     pub cues: Vec<Cue>,
     pub is_under_traffic: bool,
     pub is_traffic_off: bool,
@@ -79,27 +79,27 @@ pub(super) struct Timeline {
     now: Moment,
 }
 
-impl Step {
+impl RunStep {
     /// Its label as the page shows it. Lesson files store `label`, which therefore cannot change.
     pub fn name(&self, trace: &Trace) -> &str {
         match trace.get(self.record).map(|record| &record.event) {
             Some(TraceEvent::OperationEnded { ended, .. })
-                if self.subject == Subject::PutTimedOut && is_unconfirmed(ended) =>
+                if self.subject == StepSubject::PutTimedOut && is_unconfirmed(ended) =>
             {
                 "put not confirmed"
             }
             Some(TraceEvent::CommandApplied { command: Command::Cut(Cut::OneWay(..)), .. })
-                if self.subject == Subject::Partition =>
+                if self.subject == StepSubject::Partition =>
             {
                 "one-way link"
             }
             // Dynamo cannot know whether a put merges the siblings that it replaces.
-            _ if self.subject == Subject::Merge => "put",
+            _ if self.subject == StepSubject::Merge => "put",
             _ => &self.label,
         }
     }
 
-    pub(super) fn set_subject(&mut self, subject: Subject, at: &At<'_>) {
+    pub(super) fn set_subject(&mut self, subject: StepSubject, at: &At<'_>) {
         let label = subject.label(self.requests.len(), &self.nodes, at.names);
         (self.subject, self.kind, self.label) = (subject, subject.kind(), label);
     }
@@ -136,8 +136,8 @@ impl Timeline {
     }
 
     /// Makes a step the latest one.
-    fn place(&mut self, mut step: Step) -> &mut Step {
-        let is_later = |it: &&Step| self.overtaken_by.is_some_and(|(id, _)| it.id >= id);
+    fn place(&mut self, mut step: RunStep) -> &mut RunStep {
+        let is_later = |it: &&RunStep| self.overtaken_by.is_some_and(|(id, _)| it.id >= id);
         let index = self.steps.len() - self.steps.iter().rev().take_while(is_later).count();
         step.end = self.now.max(self.steps[..index].last().map_or(self.now, |it| it.end));
         self.steps.insert(index, step);
@@ -145,9 +145,9 @@ impl Timeline {
     }
 
     /// Begins a step.
-    pub(crate) fn open(&mut self, at: &At<'_>, subject: Subject) -> &mut Step {
+    pub(crate) fn open(&mut self, at: &At<'_>, subject: StepSubject) -> &mut RunStep {
         let (nodes, requests, commands) = Default::default();
-        self.place(Step {
+        self.place(RunStep {
             id: at.id,
             subject,
             kind: subject.kind(),
@@ -165,25 +165,25 @@ impl Timeline {
     }
 
     /// The index of the latest step that passes a test.
-    pub(crate) fn find(&self, test: &dyn Fn(&Step) -> bool) -> Option<usize> {
+    pub(crate) fn find(&self, test: &dyn Fn(&RunStep) -> bool) -> Option<usize> {
         let first = self.steps.len().saturating_sub(MOST_SEARCHED);
         Some(first + self.steps[first..].iter().rposition(test)?)
     }
 
     /// Lets a step go on until now.
-    pub(crate) fn resume(&mut self, index: usize) -> &mut Step {
+    pub(crate) fn resume(&mut self, index: usize) -> &mut RunStep {
         let step = self.steps.remove(index);
         self.place(step)
     }
 
     /// Lets the latest step go on until now, if it passes a test.
-    pub(crate) fn extend(&mut self, test: &dyn Fn(&Step) -> bool) -> Option<&mut Step> {
+    pub(crate) fn extend(&mut self, test: &dyn Fn(&RunStep) -> bool) -> Option<&mut RunStep> {
         let last = self.steps.len().checked_sub(1).filter(|it| test(&self.steps[*it]))?;
         Some(self.resume(last))
     }
 
     /// Lets the step of some kind go on, unless there is none since the last command. Returns whether it is new.
-    pub(crate) fn carry_on(&mut self, at: &At<'_>, subject: Subject) -> (&mut Step, bool) {
+    pub(crate) fn carry_on(&mut self, at: &At<'_>, subject: StepSubject) -> (&mut RunStep, bool) {
         let kind = subject.kind();
         let index = self.find(&|it| it.kind == kind || !it.commands.is_empty());
         match index.filter(|it| self.steps[*it].kind == kind) {

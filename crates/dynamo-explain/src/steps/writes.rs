@@ -23,7 +23,7 @@ pub enum Fate {
 }
 
 /// A write that has ended.
-pub struct Write<'a> {
+pub struct EndedWrite<'a> {
     /// The request or the task that it is part of.
     pub subject: Subject,
     /// Its sender.
@@ -38,12 +38,14 @@ pub struct Write<'a> {
     pub fate: Fate,
 }
 
-impl<'a> Write<'a> {
+impl<'a> EndedWrite<'a> {
     /// The write that ends with a record.
     pub fn ended_by(trace: &'a Trace, id: EventId) -> Option<Self> {
         let (to, asked, outcome) = match &trace.get(id)?.event {
             TraceEvent::DiskCompleted { node, asked, outcome } => (*node, *asked, outcome),
-            TraceEvent::MessageLost { sent, .. } => return Write::sent(trace, *sent, Fate::Lost),
+            TraceEvent::MessageLost { sent, .. } => {
+                return EndedWrite::sent(trace, *sent, Fate::Lost);
+            }
             _ => return None,
         };
         let fate = match outcome {
@@ -56,11 +58,11 @@ impl<'a> Write<'a> {
         for (id, cause) in causes(trace, asked) {
             match cause.event {
                 TraceEvent::MessageArrived { sent } => {
-                    return Write::sent(trace, sent, fate)
+                    return EndedWrite::sent(trace, sent, fate)
                         .filter(|write| write.slot.key == slot.key);
                 }
                 TraceEvent::DiskAsked { .. } if let Some(get) = own_repair(trace, id, to) => {
-                    return Some(Write {
+                    return Some(EndedWrite {
                         subject: get.into(),
                         from: to.into(),
                         to,
@@ -89,14 +91,14 @@ impl<'a> Write<'a> {
     /// The write whose outcome a node handles in a record.
     pub fn behind(trace: &'a Trace, id: EventId) -> Option<Self> {
         // The record follows the disk's notice, which follows the operation's end.
-        causes(trace, id).take(3).find_map(|(cause, _)| Write::ended_by(trace, cause))
+        causes(trace, id).take(3).find_map(|(cause, _)| EndedWrite::ended_by(trace, cause))
     }
 
     fn sent(trace: &'a Trace, sent: EventId, fate: Fate) -> Option<Self> {
         let (name, message) = trace.message(sent)?;
         let (write, Endpoint::Node(to)) = (message.as_write()?, name.to) else { return None };
         let (subject, slot, versions) = (name.subject.clone(), &write.slot, &write.versions);
-        Some(Write { subject, from: name.from, to, slot, versions, fate })
+        Some(EndedWrite { subject, from: name.from, to, slot, versions, fate })
     }
 }
 
@@ -119,7 +121,7 @@ impl Narrator<'_> {
             if is_later && matches!(record.event, TraceEvent::CommandApplied { .. }) {
                 break;
             }
-            if let Some(write) = Write::ended_by(self.trace, id)
+            if let Some(write) = EndedWrite::ended_by(self.trace, id)
                 && write.subject == *subject
                 && to == write.to.into()
             {

@@ -1,21 +1,21 @@
 //! The steps that a put and a get have in common.
 
 use dynamo_analysis::account::{
-    Attempt, Claim, Contact, End, Forwarding, Halt, Obstacle, RingCount, Skip,
+    Attempt, Claim, Contact, End, Forwarding, Halt, MessageObstacle, RingCount, Skip,
 };
 use dynamo_analysis::quorums::Quorums;
 use dynamo_core::message::MessageKind::{GetReply, PutReply};
 use dynamo_core::{Endpoint, NodeId, Strictness};
 use dynamo_sim::trace::{Loss, timeouts};
 
-use super::{Line, State, Step, Writer};
+use super::{State, WhyLine, WhyStep, Writer};
 use crate::phrases::shortened;
 
 /// The characters of a key that fit beside its replicas.
 const KEY_SHOWN: usize = 20;
 
 impl Writer<'_> {
-    pub(super) fn hash(&self) -> Step {
+    pub(super) fn hash(&self) -> WhyStep {
         let count = self.primaries.len();
         let mut step = self.step(
             "Hash the key and go clockwise",
@@ -23,15 +23,15 @@ impl Writer<'_> {
         );
         let key = shortened(self.account.started.key.as_str(), KEY_SHOWN);
         let template = format!("{{}} → next N = {count}: {{}}");
-        step.say(&template, &[Line::text(&key), self.nodes(&self.primaries, "")]);
+        step.say(&template, &[WhyLine::text(&key), self.nodes(&self.primaries, "")]);
         let rings = self.rings();
         for (index, ring) in rings.iter().enumerate() {
             if ring.primaries != self.primaries {
-                let name = Line::text(&ring_name(&rings, index));
+                let name = WhyLine::text(&ring_name(&rings, index));
                 step.say("{}: {}", &[name, self.nodes(&ring.primaries, "")]);
             }
         }
-        Step { state: State::Done, record: Some(self.account.began), ..step }
+        WhyStep { state: State::Done, record: Some(self.account.began), ..step }
     }
 
     /// The rings on which a put needs its quorum, if a membership change makes them several.
@@ -40,17 +40,17 @@ impl Writer<'_> {
     }
 
     /// How the request reached its coordinator. `rest` continues the line that names that.
-    pub(super) fn coordinate(&self, mut step: Step, rest: Line) -> Step {
+    pub(super) fn coordinate(&self, mut step: WhyStep, rest: WhyLine) -> WhyStep {
         self.approach(&mut step);
         let Some(attempt) = self.attempt else {
             // The request ends here, so no later step tells how.
             self.tell_failure(&mut step);
             let state = if self.result().is_some() { State::Failed } else { State::Open };
-            return Step { state, record: self.result(), ..step };
+            return WhyStep { state, record: self.result(), ..step };
         };
-        let mut earlier = Line::default();
-        let mut forwarders = Line::default();
-        let mut others = Line::default();
+        let mut earlier = WhyLine::default();
+        let mut forwarders = WhyLine::default();
+        let mut others = WhyLine::default();
         let (attempts, mut seen) = (&self.account.attempts, vec![attempt.coordinator]);
         for rival in attempts.iter().map(|other| other.coordinator) {
             if !seen.contains(&rival) {
@@ -123,14 +123,14 @@ impl Writer<'_> {
     }
 
     /// The forwards and retries in one line, followed by what else made them necessary.
-    fn approach(&self, step: &mut Step) {
+    fn approach(&self, step: &mut WhyStep) {
         let statements = self.account.approach(self.trace, self.view);
         let claims = || statements.iter().map(|statement| &statement.claim);
         let target = |to: NodeId| {
             let fault = claims().find(|it| matches!(it, Claim::Faulty { node, .. } if *node == to));
             self.troubled(to, "", fault)
         };
-        let (mut line, mut retries) = (Line::default(), 0);
+        let (mut line, mut retries) = (WhyLine::default(), 0);
         for claim in claims() {
             match *claim {
                 Claim::Retried { .. } => retries += 1,
@@ -166,7 +166,7 @@ impl Writer<'_> {
     }
 
     pub(super) fn absence(&self, node: NodeId) -> Option<Claim> {
-        use Obstacle::{Down, Lost, Paused};
+        use MessageObstacle::{Down, Lost, Paused};
         let attempt = self.attempt?;
         match self.account.absence(self.trace, self.view, attempt, node)?.claim {
             // The node did respond, and it was the coordinator that had stopped.
@@ -180,8 +180,8 @@ impl Writer<'_> {
     }
 
     /// A line with some nodes, if there are any, and the reason for each that was absent.
-    fn roll_call(&self, step: &mut Step, template: &str, nodes: &[NodeId]) {
-        let (mut line, mut troubles) = (Line::default(), Vec::new());
+    fn roll_call(&self, step: &mut WhyStep, template: &str, nodes: &[NodeId]) {
+        let (mut line, mut troubles) = (WhyLine::default(), Vec::new());
         for &node in nodes {
             let owner = self.attempt.and_then(|attempt| attempt.contact(node)?.replica.hint());
             let remark = owner.map(|owner| format!(" for {}", self.view.name(owner)));
@@ -201,7 +201,7 @@ impl Writer<'_> {
     }
 
     /// Names the other primaries. Returns whether a message has gone to any of them.
-    pub(super) fn ask(&self, step: &mut Step, attempt: &Attempt, template: &str) -> bool {
+    pub(super) fn ask(&self, step: &mut WhyStep, attempt: &Attempt, template: &str) -> bool {
         let primaries = attempt.contacts.iter().filter(|contact| contact.replica.hint().is_none());
         let mut asked = ids(&primaries.collect::<Vec<_>>());
         asked.retain(|node| self.account.delivery(attempt, *node).is_some());
@@ -215,13 +215,13 @@ impl Writer<'_> {
 
     /// Chooses the picture in which these nodes have got it. If possible, that is before
     /// the verdict, which has a step of its own.
-    fn show_deliveries(&self, step: &mut Step, attempt: &Attempt, nodes: &[NodeId]) {
+    fn show_deliveries(&self, step: &mut WhyStep, attempt: &Attempt, nodes: &[NodeId]) {
         let records = || nodes.iter().filter_map(|node| self.account.delivery(attempt, *node));
         let early = records().filter(|id| attempt.end.is_none_or(|(end, _)| *id < end)).max();
         step.record = early.or(records().max()).or(step.record);
     }
 
-    pub(super) fn fallbacks(&self, rule: &'static str) -> Step {
+    pub(super) fn fallbacks(&self, rule: &'static str) -> WhyStep {
         let strictness = self.account.started.strictness;
         let kind = if strictness == Strictness::Local { "Local" } else { "Sloppy" };
         let mut step = self.step(&format!("{kind} quorum: use fallbacks"), rule);
@@ -279,12 +279,12 @@ impl Writer<'_> {
     /// The responses that counted, and the others. `response` shows one, given whether it counted.
     pub(super) fn quorum(
         &self,
-        mut step: Step,
+        mut step: WhyStep,
         quorums: &Quorums,
-        response: &dyn Fn(&Contact, bool) -> Line,
-    ) -> Step {
+        response: &dyn Fn(&Contact, bool) -> WhyLine,
+    ) -> WhyStep {
         if self.attempt.is_none() && self.has_failed() {
-            return Step { state: State::Skipped, ..step };
+            return WhyStep { state: State::Skipped, ..step };
         }
         step.record = self.result();
         step.picture.quorums = quorums.clone();
@@ -312,7 +312,7 @@ impl Writer<'_> {
     }
 
     /// What else has kept the request from a success, and how its client learned that.
-    fn tell_failure(&self, step: &mut Step) {
+    fn tell_failure(&self, step: &mut WhyStep) {
         for claim in &self.failure {
             if matches!(
                 claim,
@@ -335,13 +335,13 @@ impl Writer<'_> {
         if self.account.has_lacked_only_time(self.trace, self.view) {
             let (settings, began) = (&self.view.settings, self.account.began);
             for warning in timeouts::request_warnings(settings, self.trace, began) {
-                step.lines.push(Line::text(&warning));
+                step.lines.push(WhyLine::text(&warning));
             }
         }
     }
 
     /// Gives a node's fault a line, unless it has been mentioned.
-    fn name_fault(&self, step: &mut Step, template: &str, claim: &Claim) {
+    fn name_fault(&self, step: &mut WhyStep, template: &str, claim: &Claim) {
         if let Claim::Faulty { node, .. } = claim
             && !self.was_said(claim)
         {
@@ -354,12 +354,17 @@ impl Writer<'_> {
         self.attempt.is_some() && self.account.attempts.iter().all(has_rejected)
     }
 
-    fn count(&self, step: &mut Step, attempt: &Attempt, response: &dyn Fn(&Contact, bool) -> Line) {
-        let (quorum, mut line) = (self.account.quorum(attempt), Line::default());
+    fn count(
+        &self,
+        step: &mut WhyStep,
+        attempt: &Attempt,
+        response: &dyn Fn(&Contact, bool) -> WhyLine,
+    ) {
+        let (quorum, mut line) = (self.account.quorum(attempt), WhyLine::default());
         if let Some(rings) = self.account.rings(attempt) {
             step.title += " on each ring";
             for (index, ring) in rings.iter().enumerate() {
-                let mut line = Line::text(&format!("{}:", ring_name(&rings, index)));
+                let mut line = WhyLine::text(&format!("{}:", ring_name(&rings, index)));
                 line.push(self.nodes(&ring.counted, " ✓"));
                 if !ring.missing.is_empty() {
                     line.add(" without {}", &[self.nodes(&ring.missing, "")]);

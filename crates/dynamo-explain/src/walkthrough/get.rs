@@ -6,26 +6,26 @@ use dynamo_core::{Fact, NodeId, RequestId, Store};
 use dynamo_sim::english;
 use dynamo_sim::trace::{Ended, EventId};
 
-use super::{Line, State, Step, Writer};
+use super::{State, WhyLine, WhyStep, Writer};
 use crate::steps::explanation::spread;
 use crate::steps::noted;
-use crate::steps::writes::{Fate, Write};
+use crate::steps::writes::{EndedWrite, Fate};
 
 /// A read repair, with its last record so far.
 struct Repair<'a> {
     node: NodeId,
     record: EventId,
-    end: Option<Write<'a>>,
+    end: Option<EndedWrite<'a>>,
 }
 
 impl Writer<'_> {
-    pub(super) fn get(&self, quorums: &Quorums) -> Vec<Step> {
+    pub(super) fn get(&self, quorums: &Quorums) -> Vec<WhyStep> {
         let title = match self.account.started.via {
             Some(_) => "Any node coordinates and asks",
             None => "The client coordinates and asks",
         };
         let rule = "The coordinator asks all replicas that it does not suspect.";
-        let mut ask = self.coordinate(self.step(title, rule), Line::default());
+        let mut ask = self.coordinate(self.step(title, rule), WhyLine::default());
         if let Some(attempt) = self.attempt.filter(|attempt| !attempt.contacts.is_empty()) {
             let mut primaries = attempt.contacts.iter().filter(|it| it.replica.hint().is_none());
             let is_asked = primaries.any(|it| attempt.coordinator == it.replica.node.into());
@@ -59,7 +59,7 @@ impl Writer<'_> {
         Counted::of(self.trace, self.view, put).filter(|_| self.was_confirmed(put))
     }
 
-    fn replies(&self, quorums: &Quorums) -> Step {
+    fn replies(&self, quorums: &Quorums) -> WhyStep {
         let needed = self.account.started.needed;
         let step = self.step(
             &format!("Wait for R = {}", english::counted_as(needed, "reply", "replies")),
@@ -67,7 +67,9 @@ impl Writer<'_> {
         );
         let mut step = self.quorum(step, quorums, &|contact, _| match &contact.returned[..] {
             [] => self.node(contact.replica.node, " empty"),
-            puts => Line::of("{} {}", &[self.node(contact.replica.node, ""), self.versions(puts)]),
+            puts => {
+                WhyLine::of("{} {}", &[self.node(contact.replica.node, ""), self.versions(puts)])
+            }
         });
         let Some(attempt) = self.account.success() else { return step };
         // The client has its result only in the next step.
@@ -81,7 +83,7 @@ impl Writer<'_> {
         if both.is_empty() {
             step.say("No overlap with the write quorum of {}", &[self.versions(&[write.request])]);
             let means = spread::sentence(self.trace, self.view, self.account, write.request);
-            step.lines.extend(means.map(|text| Line::text(&text)));
+            step.lines.extend(means.map(|text| WhyLine::text(&text)));
         } else {
             let template = match usize::from(needed + write.needed) > self.primaries.len() {
                 true => "Overlap with the write quorum: {}",
@@ -104,7 +106,7 @@ impl Writer<'_> {
             && time(last_reply) < time(attempt.end.map(|(end, _)| end))
     }
 
-    fn compare(&self) -> Step {
+    fn compare(&self) -> WhyStep {
         let (title, rule, relation) = match self.has_timestamps() {
             true => (
                 "Compare their timestamps",
@@ -129,17 +131,17 @@ impl Writer<'_> {
             1 => ("It returned {}", relation),
             _ => ("It returned the siblings {}", ", which replace {}"),
         };
-        let mut line = Line::of(template, &[self.clocks(&found)]);
+        let mut line = WhyLine::of(template, &[self.clocks(&found)]);
         if !older.is_empty() {
             line.add(relation, &[self.clocks(&older)]);
         } else if found.len() == 1 {
             line.add(", the only version", &[]);
         }
         step.lines.push(line);
-        Step { state: State::Done, ..step }
+        WhyStep { state: State::Done, ..step }
     }
 
-    fn read_repair(&self) -> Step {
+    fn read_repair(&self) -> WhyStep {
         let mut step = self.step(
             "Read repair: update stale nodes",
             "Afterwards, each node with a stale reply gets the newest versions.",
@@ -216,7 +218,7 @@ impl Writer<'_> {
             {
                 all.push(Repair { node: *node, record: id, end: None });
             } else if all.iter().any(|repair| repair.end.is_none())
-                && let Some(write) = Write::ended_by(self.trace, id)
+                && let Some(write) = EndedWrite::ended_by(self.trace, id)
                 && (&write.subject, write.from) == (&get.into(), attempt.coordinator)
                 && let Some(repair) =
                     all.iter_mut().find(|it| it.node == write.to && it.end.is_none())

@@ -10,7 +10,7 @@ use dynamo_core::{Endpoint, Key, NodeId, Operation, Outcome, RequestId, Versions
 use dynamo_sim::trace::{EventId, Trace};
 use dynamo_sim::{TraceEvent, View};
 
-use super::{Step, Writer};
+use super::{WhyStep, Writer};
 use crate::phrases::Names;
 
 /// Further versions are only counted.
@@ -18,9 +18,9 @@ const MOST_VERSIONS: usize = 4;
 
 /// Parts in reading order, including the spaces between them.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Line(pub Vec<Part>);
+pub struct WhyLine(pub Vec<Part>);
 
-/// A part of a [`Line`].
+/// A part of a [`WhyLine`].
 #[derive(Clone, Debug, PartialEq)]
 #[expect(missing_docs, reason = "the fields are explained with their variant")]
 pub enum Part {
@@ -34,19 +34,19 @@ pub enum Part {
     Clock(String),
 }
 
-impl Line {
-    pub(super) fn text(text: &str) -> Line {
-        Line(vec![Part::Words(text.into())])
+impl WhyLine {
+    pub(super) fn text(text: &str) -> WhyLine {
+        WhyLine(vec![Part::Words(text.into())])
     }
 
     /// A text with these parts in place of its `{}`.
-    pub(super) fn of(template: &str, parts: &[Line]) -> Line {
-        let mut line = Line::default();
+    pub(super) fn of(template: &str, parts: &[WhyLine]) -> WhyLine {
+        let mut line = WhyLine::default();
         line.add(template, parts);
         line
     }
 
-    pub(super) fn add(&mut self, template: &str, parts: &[Line]) {
+    pub(super) fn add(&mut self, template: &str, parts: &[WhyLine]) {
         for (index, words) in template.split("{}").enumerate() {
             if !words.is_empty() {
                 self.0.push(Part::Words(words.into()));
@@ -58,7 +58,7 @@ impl Line {
     }
 
     /// Appends an item to a list.
-    pub(super) fn push(&mut self, item: Line) {
+    pub(super) fn push(&mut self, item: WhyLine) {
         self.add(if self.is_empty() { "{}" } else { " {}" }, &[item]);
     }
 
@@ -72,7 +72,7 @@ impl Line {
     }
 }
 
-impl fmt::Display for Line {
+impl fmt::Display for WhyLine {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.0.iter().try_for_each(|part| match part {
             Part::Words(text) | Part::Clock(text) => f.write_str(text),
@@ -91,31 +91,31 @@ pub(super) struct Birth<'a> {
 }
 
 impl Writer<'_> {
-    pub(super) fn node(&self, id: NodeId, remark: &str) -> Line {
+    pub(super) fn node(&self, id: NodeId, remark: &str) -> WhyLine {
         self.chip(id, remark, false)
     }
 
-    fn chip(&self, id: NodeId, remark: &str, is_absent: bool) -> Line {
+    fn chip(&self, id: NodeId, remark: &str, is_absent: bool) -> WhyLine {
         let contact = self.attempt.and_then(|attempt| attempt.contact(id));
         let is_fallback = contact.is_some_and(|contact| contact.replica.hint().is_some());
-        Line(vec![Part::Node { id, label: self.view.name(id) + remark, is_fallback, is_absent }])
+        WhyLine(vec![Part::Node { id, label: self.view.name(id) + remark, is_fallback, is_absent }])
     }
 
-    pub(super) fn nodes(&self, nodes: &[NodeId], remark: &str) -> Line {
-        let mut line = Line::default();
+    pub(super) fn nodes(&self, nodes: &[NodeId], remark: &str) -> WhyLine {
+        let mut line = WhyLine::default();
         nodes.iter().for_each(|node| line.push(self.node(*node, remark)));
         line
     }
 
-    pub(super) fn endpoint(&self, endpoint: Endpoint) -> Line {
+    pub(super) fn endpoint(&self, endpoint: Endpoint) -> WhyLine {
         match endpoint {
             Endpoint::Node(node) => self.node(node, ""),
-            Endpoint::Client(client) => Line::text(&format!("{client}’s library")),
+            Endpoint::Client(client) => WhyLine::text(&format!("{client}’s library")),
         }
     }
 
     /// A node that may have been absent. A fault of its own becomes part of its label.
-    pub(super) fn troubled(&self, id: NodeId, remark: &str, trouble: Option<&Claim>) -> Line {
+    pub(super) fn troubled(&self, id: NodeId, remark: &str, trouble: Option<&Claim>) -> WhyLine {
         let fault = match trouble {
             Some(claim @ Claim::Faulty { node, why }) if *node == id && self.mention(claim) => {
                 match why {
@@ -134,9 +134,9 @@ impl Writer<'_> {
     }
 
     /// Gives a deviation a line, unless it has been mentioned.
-    pub(super) fn note(&self, step: &mut Step, claim: &Claim) {
+    pub(super) fn note(&self, step: &mut WhyStep, claim: &Claim) {
         if self.mention(claim) {
-            step.lines.push(Line::text(&self.wording(claim)));
+            step.lines.push(WhyLine::text(&self.wording(claim)));
         }
     }
 
@@ -160,11 +160,11 @@ impl Writer<'_> {
         }
     }
 
-    pub(super) fn versions(&self, puts: &[RequestId]) -> Line {
+    pub(super) fn versions(&self, puts: &[RequestId]) -> WhyLine {
         self.chips.versions(puts)
     }
 
-    pub(super) fn clocks(&self, puts: &[RequestId]) -> Line {
+    pub(super) fn clocks(&self, puts: &[RequestId]) -> WhyLine {
         self.chips.clocks(puts)
     }
 
@@ -189,24 +189,24 @@ impl<'a> Chips<'a> {
     }
 
     /// The versions of these puts, oldest first.
-    pub(super) fn versions(&self, puts: &[RequestId]) -> Line {
+    pub(super) fn versions(&self, puts: &[RequestId]) -> WhyLine {
         self.list(puts, false)
     }
 
     /// The versions of these puts, each with its clock.
-    pub(super) fn clocks(&self, puts: &[RequestId]) -> Line {
+    pub(super) fn clocks(&self, puts: &[RequestId]) -> WhyLine {
         self.list(puts, true)
     }
 
-    fn list(&self, puts: &[RequestId], has_clocks: bool) -> Line {
+    fn list(&self, puts: &[RequestId], has_clocks: bool) -> WhyLine {
         let minted = self.view.minted.get(self.key).map_or(&[][..], |puts| puts);
         let mut listed = minted.iter().enumerate().filter(|(_, put)| puts.contains(put));
-        let mut line = Line::default();
+        let mut line = WhyLine::default();
         for (number, &put) in listed.by_ref().take(MOST_VERSIONS) {
             let name = Names::of(self.view).version(put, number);
-            line.push(Line(vec![Part::Version { put, name, hue: hue(number) }]));
+            line.push(WhyLine(vec![Part::Version { put, name, hue: hue(number) }]));
             if has_clocks && let Some(clock) = self.clock(put) {
-                line.push(Line(vec![Part::Clock(clock)]));
+                line.push(WhyLine(vec![Part::Clock(clock)]));
             }
         }
         match listed.count() {

@@ -9,20 +9,24 @@ use dynamo_core::{Endpoint, Fact, NodeId, RequestId, Slot, Store, Versioning, Ve
 use dynamo_sim::trace::{Access, EventId};
 use dynamo_sim::{TraceEvent, english};
 
-use super::{Line, State, Step, Writer};
+use super::{State, WhyLine, WhyStep, Writer};
 
 impl Writer<'_> {
     /// `outages` includes the records in which hints were delivered.
-    pub(super) fn put(&self, quorums: &Quorums, outages: &[EventId]) -> Vec<Step> {
+    pub(super) fn put(&self, quorums: &Quorums, outages: &[EventId]) -> Vec<WhyStep> {
         let title = match self.attempt.and_then(|attempt| attempt.outsider()) {
             Some(node) if !self.primaries.contains(&node) => "Another node coordinates",
             _ => "One of them coordinates",
         };
         let (context, rule) = match self.context() {
-            _ if self.has_timestamps() => (Line::default(), "The coordinator handles the request."),
-            [] => (Line::text(", with no context"), "Without a context, a put replaces nothing."),
+            _ if self.has_timestamps() => {
+                (WhyLine::default(), "The coordinator handles the request.")
+            }
+            [] => {
+                (WhyLine::text(", with no context"), "Without a context, a put replaces nothing.")
+            }
             seen => (
-                Line::of(", with the context {}", &[self.versions(seen)]),
+                WhyLine::of(", with the context {}", &[self.versions(seen)]),
                 "The context says which versions the client has seen.",
             ),
         };
@@ -58,7 +62,7 @@ impl Writer<'_> {
         self.view.settings.config.versions == Versioning::Newest
     }
 
-    fn store(&self) -> Step {
+    fn store(&self) -> WhyStep {
         let put = self.account.started.request;
         let what = if self.verb() == "delete" { "a tombstone" } else { "the value" };
         let (mark, rule) = match self.has_timestamps() {
@@ -86,7 +90,7 @@ impl Writer<'_> {
         match self.context() {
             _ if birth.versions.overrules(put) => {
                 let kept: Vec<_> = birth.versions.siblings().map(|(_, it)| it.request).collect();
-                line = Line::of("{} loses to {}", &[self.versions(&[put]), self.clocks(&kept)]);
+                line = WhyLine::of("{} loses to {}", &[self.versions(&[put]), self.clocks(&kept)]);
             }
             _ if self.has_timestamps() => {}
             [] => line.add(" replaces nothing", &[]),
@@ -103,7 +107,7 @@ impl Writer<'_> {
         let rivals = self.result().map_or(&[][..], |_| self.audit.concurrent(put));
         for same in rivals.chunk_by(|one, other| one.reason == other.reason) {
             let puts: Vec<RequestId> = same.iter().map(|rival| rival.with).collect();
-            let reason = Line::text(&same[0].reason.describe_in(self.view, put));
+            let reason = WhyLine::text(&same[0].reason.describe_in(self.view, put));
             step.say("Concurrent with {}: {}", &[self.clocks(&puts), reason]);
         }
         for rival in rivals {
@@ -112,10 +116,10 @@ impl Writer<'_> {
                 step.say("{} is a stale copy that {} has replaced", &[stale, newer]);
             }
         }
-        Step { state: State::Done, record: Some(birth.record), ..step }
+        WhyStep { state: State::Done, record: Some(birth.record), ..step }
     }
 
-    fn send(&self) -> Step {
+    fn send(&self) -> WhyStep {
         let mut step = self.step(
             "Send it to the other replicas",
             "The coordinator writes to all replicas that it does not suspect.",
@@ -136,7 +140,7 @@ impl Writer<'_> {
         step
     }
 
-    fn handoff(&self, outages: &[EventId], may_hint: bool) -> Step {
+    fn handoff(&self, outages: &[EventId], may_hint: bool) -> WhyStep {
         let mut step = self.step(
             "Hinted handoff: deliver the hints",
             "Once the replica is back, the fallback hands its hint over.",
@@ -166,7 +170,8 @@ impl Writer<'_> {
         }
         let now = EventId(self.trace.count_until(view.moment) as u32);
         let [from, to] = [birth.record, now].map(|end| outages.partition_point(|id| *id < end));
-        let [mut delivered, mut waiting, mut destroyed, mut gone]: [Line; 4] = Default::default();
+        let [mut delivered, mut waiting, mut destroyed, mut gone]: [WhyLine; 4] =
+            Default::default();
         for (holder, owner) in hints {
             let has_it = |node: NodeId, store: Store| {
                 let slot = Slot { store, key: started.key.clone() };

@@ -6,7 +6,7 @@ use dynamo_core::RequestId;
 use dynamo_sim::trace::{Ended, EventId};
 use dynamo_sim::{Moment, Run, TraceEvent};
 
-use crate::steps::Step;
+use crate::steps::RunStep;
 
 /// A run with what has been read from all of its records.
 #[derive(Clone, Copy)]
@@ -16,7 +16,7 @@ pub struct Sources<'a> {
     /// Its wrong results.
     pub audit: &'a Audit,
     /// Its steps.
-    pub steps: &'a [Step],
+    pub steps: &'a [RunStep],
     /// The records in which nodes crashed or restarted, or hints were delivered.
     pub outages: &'a [EventId],
     /// The records of its commands.

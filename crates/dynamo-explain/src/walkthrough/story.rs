@@ -20,7 +20,7 @@ use dynamo_sim::{Moment, Run, View, english};
 
 use super::line::Chips;
 use super::sources::{self, Sources};
-use super::{Line, Part, Picture, State, Step};
+use super::{Highlight, Part, State, WhyLine, WhyStep};
 use crate::causes;
 use crate::causes::Told;
 use crate::phrases::Names;
@@ -45,7 +45,7 @@ pub struct Story {
     /// The faults that the opening names.
     pub faults: Vec<Origin>,
     /// Its steps. The last one is the result.
-    pub steps: Vec<Step>,
+    pub steps: Vec<WhyStep>,
     /// All events that led to it, in words.
     pub told: Vec<Told>,
 }
@@ -138,7 +138,7 @@ struct Author<'a> {
 }
 
 impl Author<'_> {
-    fn steps(&self) -> Vec<Step> {
+    fn steps(&self) -> Vec<WhyStep> {
         let (events, at_result) = self.plot();
         let last = events.last().map(|event| self.moment(event.last()));
         let ending = self.ending(&at_result, last.unwrap_or_default());
@@ -153,7 +153,7 @@ impl Author<'_> {
         steps
     }
 
-    fn step_of(&self, event: &Event, limit: Moment) -> Option<Step> {
+    fn step_of(&self, event: &Event, limit: Moment) -> Option<WhyStep> {
         match event.kind {
             Kind::Put(put) => self.put(put, event.last(), limit),
             Kind::Get(get) => self.earlier_get(get, event.last()),
@@ -162,10 +162,10 @@ impl Author<'_> {
     }
 
     /// A step whose picture is that of its record.
-    fn step(&self, title: String, record: EventId) -> Step {
-        let picture = Picture { moment: Some(self.moment(record)), ..Picture::default() };
+    fn step(&self, title: String, record: EventId) -> WhyStep {
+        let picture = Highlight { moment: Some(self.moment(record)), ..Highlight::default() };
         let record = Some(record);
-        Step { title, state: State::Done, lines: Vec::new(), record, picture, request: None }
+        WhyStep { title, state: State::Done, lines: Vec::new(), record, picture, request: None }
     }
 
     /// The first picture that includes a record. The page starts after the first instant.
@@ -175,7 +175,7 @@ impl Author<'_> {
     }
 
     /// The sentences that the chain has for these records, as lines.
-    fn sentences(&self, records: &[EventId]) -> Vec<Line> {
+    fn sentences(&self, records: &[EventId]) -> Vec<WhyLine> {
         let told = self.told.iter().filter(|told| records.contains(&told.id));
         told.map(|told| sentence(&told.text)).collect()
     }
@@ -194,15 +194,15 @@ impl Author<'_> {
     }
 
     /// The versions of these puts with their clocks.
-    fn clocks(&self, puts: &[RequestId]) -> Line {
+    fn clocks(&self, puts: &[RequestId]) -> WhyLine {
         self.chips.as_ref().map(|chips| chips.clocks(puts)).unwrap_or_default()
     }
 
     /// A node, which is a fallback if it has an `owner`.
-    fn node(&self, id: NodeId, owner: Option<NodeId>, remark: &str) -> Line {
+    fn node(&self, id: NodeId, owner: Option<NodeId>, remark: &str) -> WhyLine {
         let role = owner.map(|owner| format!(" for {}", self.view.name(owner))).unwrap_or_default();
         let label = [&self.view.name(id), &role, remark].concat();
-        Line(vec![Part::Node { id, label, is_fallback: owner.is_some(), is_absent: false }])
+        WhyLine(vec![Part::Node { id, label, is_fallback: owner.is_some(), is_absent: false }])
     }
 
     /// The puts whose versions a node would return in a view.
@@ -212,8 +212,8 @@ impl Author<'_> {
 }
 
 /// A sentence as a line, which has no full stop.
-fn sentence(text: &str) -> Line {
-    Line::text(text.strip_suffix('.').unwrap_or(text))
+fn sentence(text: &str) -> WhyLine {
+    WhyLine::text(text.strip_suffix('.').unwrap_or(text))
 }
 
 fn puts_in(versions: &Versions) -> Vec<RequestId> {

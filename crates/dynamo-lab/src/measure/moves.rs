@@ -2,7 +2,7 @@
 //! not matter whether a range transfer, anti-entropy or a repair brings them.
 
 use dynamo_check::memberships::Memberships;
-use dynamo_check::oracle::{Cause, Change, Oracle};
+use dynamo_check::oracle::{Oracle, StoreCause, StoreChange};
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::{Fact, Key, NodeId, Store};
 use dynamo_sim::trace::{DiskFault, EventId, Record};
@@ -42,17 +42,19 @@ impl Moves {
         }
     }
 
-    pub(super) fn changed(&mut self, id: EventId, change: &Change) {
+    pub(super) fn changed(&mut self, id: EventId, change: &StoreChange) {
         let (node, Store::Main) = change.place else { return };
         let Some(replicas) = self.replicas.get_mut(&change.key) else { return };
         match change.cause {
-            Cause::Write if replicas.insert(node) => {
+            StoreCause::Write if replicas.insert(node) => {
                 if self.count == 0 {
                     self.example = Some(id);
                 }
                 self.count += 1;
             }
-            Cause::Removal | Cause::Fault(DiskFault::Wiped) => drop(replicas.remove(&node)),
+            StoreCause::Removal | StoreCause::Fault(DiskFault::Wiped) => {
+                replicas.remove(&node);
+            }
             _ => {}
         }
     }

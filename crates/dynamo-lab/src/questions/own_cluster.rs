@@ -6,11 +6,11 @@ use dynamo_core::{Duration, NodeId, Strictness};
 use dynamo_sim::script::{Rate, Trigger};
 use dynamo_sim::{Script, Setup, View};
 
-use super::Question;
+use super::LabQuestion;
 use crate::experiment::{Axis, Experiment};
 use crate::tune::quantiles;
 
-impl Question {
+impl LabQuestion {
     /// Whether it can be asked about any cluster. A published latency model is a cluster itself.
     pub fn fits_any_cluster(&self) -> bool {
         self.published.iter().all(|it| it.fresh.is_none())

@@ -6,8 +6,8 @@
 use dynamo_core::NotFound;
 use dynamo_core::config::{CoordinatorChoice, Detector};
 use dynamo_sim::Setup;
-use dynamo_sim::chance::Seed;
 use dynamo_sim::latency::Latency;
+use dynamo_sim::randomness::Seed;
 use dynamo_sim::script::Driven;
 use dynamo_sim::view::Settings;
 

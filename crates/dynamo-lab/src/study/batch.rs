@@ -2,15 +2,15 @@
 //!
 //! The runs of a study are numbered seed by seed, and within a seed cell by cell. A batch is a range
 //! of these numbers. Batches are added in order, so a study goes through the same states as with
-//! [`Study::step`], and either way of running can take over from the other.
+//! [`Sweep::step`], and either way of running can take over from the other.
 
 use std::ops::Range;
 
 use dynamo_core::collections::Map;
-use dynamo_sim::chance::Seed;
+use dynamo_sim::randomness::Seed;
 use serde::{Deserialize, Serialize};
 
-use super::{Study, add_sides, blank_sides, scope};
+use super::{Sweep, add_sides, blank_sides, scope};
 use crate::measure::{Scope, measure_within};
 use crate::result::CellResult;
 
@@ -26,7 +26,7 @@ pub struct Batch {
 }
 
 impl Batch {
-    /// Executes the runs. None if a script is invalid, which those of a [`Study`] never are.
+    /// Executes the runs. None if a script is invalid, which those of a [`Sweep`] never are.
     pub fn run(mut self) -> Option<Batch> {
         self.sides = blank_sides(&self.scopes);
         for (cell, result) in self.cells.iter_mut().enumerate() {
@@ -43,7 +43,7 @@ impl Batch {
     }
 }
 
-impl Study {
+impl Sweep {
     /// How many runs are finished, which is also the number of the next one.
     pub fn runs(&self) -> u64 {
         self.seed * self.results.len() as u64 + self.cell as u64

@@ -5,8 +5,8 @@ use dynamo_sim::english;
 
 use super::figures::{KINDS, Punctuality, millis};
 use super::{
-    Configuration, Input, Outcome, Requirement, Requirements, Role, Scenario, Trial, Tuning,
-    systems,
+    CellOutcome, Configuration, Requirement, Requirements, Role, Scenario, Trial, TuneInput,
+    Tuning, systems,
 };
 use crate::csv::decimal;
 use crate::histogram::samples_needed;
@@ -49,7 +49,7 @@ pub struct Pick {
     /// What can go wrong, and whether that breaks a requirement.
     pub weaknesses: Vec<(String, bool)>,
     /// What happens under each of [`Advice::failures`], once it has been simulated.
-    pub outcomes: Vec<Option<Outcome>>,
+    pub outcomes: Vec<Option<CellOutcome>>,
 }
 
 /// The most serious requirement that a row does not meet.
@@ -112,7 +112,7 @@ impl Tuning {
                 Punctuality::Unknown if !is_tie => format!(
                     " Too few samples to confirm the target: p{} needs {} reads and as many writes, \
                      which takes {} runs.",
-                    inputs.text(Input::Percentile),
+                    inputs.text(TuneInput::Percentile),
                     english::thousands(samples_needed(inputs.percentile)),
                     english::thousands(self.runs_needed())
                 ),
@@ -166,7 +166,7 @@ impl Tuning {
 
     fn conclusion(&self, picks: &[Pick], trial: &Trial) -> (String, String) {
         let inputs = &self.inputs;
-        let target = inputs.text(Input::Target);
+        let target = inputs.text(TuneInput::Target);
         let during = inputs.scenario.circumstance();
         let in_time = format!("the {target} ms target {during}");
         let mut unmet = Requirements(picks[0].unmet.0 | picks.last().map_or(0, |it| it.unmet.0));
@@ -200,7 +200,8 @@ impl Tuning {
                     self.merit(picks[0].configuration)
                 );
                 if self.punctuality(trial) == Punctuality::Meets {
-                    let (share, kinds) = (inputs.text(Input::Percentile), english::listed(&kinds));
+                    let (share, kinds) =
+                        (inputs.text(TuneInput::Percentile), english::listed(&kinds));
                     reason +=
                         &format!(". {share}% of {kinds} succeed within {target}\u{a0}ms {during}");
                     reason += ". Latency under other failures did not affect the choice";

@@ -50,7 +50,7 @@ impl Role {
 
 /// How a row compares with the target and the other rows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Verdict {
+pub enum Rating {
     /// The recommendation.
     Recommended,
     /// It meets the target, and is an alternative or one side of a trade-off.
@@ -224,16 +224,16 @@ impl Tuning {
         picks
     }
 
-    pub(super) fn verdict(&self, trial: &Trial, role: Option<Role>) -> Verdict {
+    pub(super) fn verdict(&self, trial: &Trial, role: Option<Role>) -> Rating {
         match (self.punctuality(trial), role) {
             _ if self.rows[trial.row].harms(trial.scenario, &self.inputs).fails => {
-                Verdict::Unavailable
+                Rating::Unavailable
             }
-            (Punctuality::Misses, _) => Verdict::TooSlow,
-            (Punctuality::Unknown, _) => Verdict::Open,
-            (_, Some(Role::Recommended)) => Verdict::Recommended,
-            (_, Some(_)) => Verdict::Unbeaten,
-            (_, None) => Verdict::Beaten,
+            (Punctuality::Misses, _) => Rating::TooSlow,
+            (Punctuality::Unknown, _) => Rating::Open,
+            (_, Some(Role::Recommended)) => Rating::Recommended,
+            (_, Some(_)) => Rating::Unbeaten,
+            (_, None) => Rating::Beaten,
         }
     }
 }

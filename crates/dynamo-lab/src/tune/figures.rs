@@ -5,7 +5,7 @@ use std::fmt::Display;
 use dynamo_sim::english;
 
 use super::inputs::Inputs;
-use crate::histogram::{Example, Histogram, Point, samples_needed, share_range};
+use crate::histogram::{Histogram, Point, SampleRun, samples_needed, share_range};
 use crate::measure::Measure;
 use crate::picture::significant;
 use crate::result::CellResult;
@@ -160,7 +160,7 @@ fn rate(hits: u64, samples: u64) -> Figure {
 }
 
 /// A percentile of the slower kind of request, in microseconds, and a request that took as long.
-pub(super) fn tail(result: &CellResult, percentile: u64) -> Option<(u64, Example)> {
+pub(super) fn tail(result: &CellResult, percentile: u64) -> Option<(u64, SampleRun)> {
     let [reads, writes] = KINDS.map(|kind| {
         let point = result.of(kind).estimate(percentile)?;
         Some((point.value?, point.example))
@@ -169,7 +169,7 @@ pub(super) fn tail(result: &CellResult, percentile: u64) -> Option<(u64, Example
 }
 
 /// A lost write, else a failed request, else a stale read, else a request at this percentile.
-pub(super) fn example(result: &CellResult, percentile: u64) -> Option<Example> {
+pub(super) fn example(result: &CellResult, percentile: u64) -> Option<SampleRun> {
     let typical = |measure| Some(result.of(measure).percentile(500)?.example);
     let anomalies = [Measure::Lost, Measure::PutFailed, Measure::GetFailed, Measure::StaleRead];
     let anomaly = anomalies.into_iter().find_map(typical);

@@ -4,8 +4,8 @@
 //! replica. Sampling that formula is far cheaper than a simulation, so the fit can iterate on it.
 
 use dynamo_core::{Duration, Strictness};
-use dynamo_sim::chance::Seed;
 use dynamo_sim::latency::{Latency, Model};
+use dynamo_sim::randomness::Seed;
 
 use super::inputs::MAX_LATENCY;
 use super::{Configuration, Inputs, System};

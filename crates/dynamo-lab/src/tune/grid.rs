@@ -4,7 +4,7 @@ use dynamo_core::Strictness;
 
 use super::figures::{self, FAILED, KINDS, LOST, Punctuality, STALE};
 use super::{Scenario, Trial, Tuning};
-use crate::histogram::Example;
+use crate::histogram::SampleRun;
 
 /// The worst thing in a cell.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -25,7 +25,7 @@ pub enum Tone {
 
 /// What happens to a configuration under a failure.
 #[derive(Clone, Debug)]
-pub struct Outcome {
+pub struct CellOutcome {
     /// The worst thing that happened.
     pub tone: Tone,
     /// The same in a few words.
@@ -35,7 +35,7 @@ pub struct Outcome {
     /// The index in [`Tuning::trials`].
     pub trial: usize,
     /// An event that shows the first harm that the cell names, or else a request with that latency.
-    pub example: Option<Example>,
+    pub example: Option<SampleRun>,
 }
 
 impl Tuning {
@@ -53,7 +53,7 @@ impl Tuning {
         (0..2).filter_map(|kind| self.percentile(trial, kind, self.inputs.short_percentile())).max()
     }
 
-    pub(super) fn outcome(&self, row: usize, scenario: Scenario) -> Option<Outcome> {
+    pub(super) fn outcome(&self, row: usize, scenario: Scenario) -> Option<CellOutcome> {
         let index = self.trials.iter().rposition(|it| (it.row, it.scenario) == (row, scenario))?;
         let (trial, it, inputs) = (&self.trials[index], self.rows[row], &self.inputs);
         let (harms, columns) = (it.harms(scenario, inputs), &trial.figures.columns);
@@ -93,6 +93,6 @@ impl Tuning {
                     format!("p{} {}", percentile / 10, figures::millis(micros as f64 / 1_000.0))
                 }),
             };
-        Some(Outcome { tone, text, detail, trial: index, example: trial.example })
+        Some(CellOutcome { tone, text, detail, trial: index, example: trial.example })
     }
 }

@@ -4,15 +4,15 @@ use std::fmt::Display;
 
 use dynamo_core::collections::Set;
 use dynamo_core::{Duration, Strictness};
-use dynamo_sim::chance::Seed;
 use dynamo_sim::latency::{Latency, Model};
+use dynamo_sim::randomness::Seed;
 use dynamo_sim::script::{MAX_NODES, Rate, Workload};
 use dynamo_sim::time::duration;
 use dynamo_sim::{Command, Script, View};
 
 use super::{Configuration, Requirement, Requirements, parse};
 use crate::csv::decimal;
-use crate::histogram::{Example, Histogram};
+use crate::histogram::{Histogram, SampleRun};
 
 const MAX_DATA_CENTRES: u16 = 5;
 /// With these, the scaled timeouts stay below the simulator's limit of a minute.
@@ -91,7 +91,7 @@ impl System {
 /// One of the inputs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[expect(missing_docs, reason = "`ALL` has their labels")]
-pub enum Input {
+pub enum TuneInput {
     Nodes,
     DataCentres,
     Delay,
@@ -109,29 +109,29 @@ pub enum Input {
     WriteP99,
 }
 
-impl Input {
+impl TuneInput {
     /// Each with its name in links and options, and its label.
-    pub const ALL: &[(Input, &str, &str)] = &[
-        (Input::Nodes, "nodes", "Nodes"),
-        (Input::DataCentres, "data-centres", "Data centres"),
-        (Input::Delay, "delay", "Delay (ms)"),
-        (Input::Median, "p50", "p50 (ms)"),
-        (Input::P99, "p99", "p99 (ms)"),
-        (Input::Reads, "reads", "Reads (%)"),
-        (Input::Failure, "failure", "Failure"),
-        (Input::Target, "target", "Target (ms)"),
-        (Input::Percentile, "percentile", "Percentile"),
-        (Input::System, "system", "System"),
-        (Input::Require, "require", "What must hold"),
-        (Input::Disk, "disk", "Disk write (ms)"),
-        (Input::MeasuredAt, "measured-at", "At N/R/W"),
-        (Input::WriteMedian, "write-p50", "Write p50 (ms)"),
-        (Input::WriteP99, "write-p99", "Write p99 (ms)"),
+    pub const ALL: &[(TuneInput, &str, &str)] = &[
+        (TuneInput::Nodes, "nodes", "Nodes"),
+        (TuneInput::DataCentres, "data-centres", "Data centres"),
+        (TuneInput::Delay, "delay", "Delay (ms)"),
+        (TuneInput::Median, "p50", "p50 (ms)"),
+        (TuneInput::P99, "p99", "p99 (ms)"),
+        (TuneInput::Reads, "reads", "Reads (%)"),
+        (TuneInput::Failure, "failure", "Failure"),
+        (TuneInput::Target, "target", "Target (ms)"),
+        (TuneInput::Percentile, "percentile", "Percentile"),
+        (TuneInput::System, "system", "System"),
+        (TuneInput::Require, "require", "What must hold"),
+        (TuneInput::Disk, "disk", "Disk write (ms)"),
+        (TuneInput::MeasuredAt, "measured-at", "At N/R/W"),
+        (TuneInput::WriteMedian, "write-p50", "Write p50 (ms)"),
+        (TuneInput::WriteP99, "write-p99", "Write p99 (ms)"),
     ];
 
     /// Its name in links and options.
     pub fn name(self) -> &'static str {
-        Input::ALL[self as usize].1
+        TuneInput::ALL[self as usize].1
     }
 }
 
@@ -188,18 +188,20 @@ impl Default for Inputs {
 
 impl Inputs {
     /// The defaults with these changes. A number without a unit is in milliseconds or percent.
-    pub fn read(texts: &[(Input, &str)]) -> Result<Inputs, (Input, String)> {
+    pub fn read(texts: &[(TuneInput, &str)]) -> Result<Inputs, (TuneInput, String)> {
         let mut inputs = Inputs::default();
         // The measured configuration depends on the number of data centres.
         for is_late in [false, true] {
-            for (input, text) in texts.iter().filter(|it| (it.0 == Input::MeasuredAt) == is_late) {
+            for (input, text) in
+                texts.iter().filter(|it| (it.0 == TuneInput::MeasuredAt) == is_late)
+            {
                 inputs.set(*input, text.trim()).map_err(|error| (*input, error))?;
             }
         }
         inputs.contradiction().map_or(Ok(inputs), Err)
     }
 
-    fn set(&mut self, input: Input, text: &str) -> Result<(), String> {
+    fn set(&mut self, input: TuneInput, text: &str) -> Result<(), String> {
         let count = |most: u16| {
             let count = text.parse().ok().filter(|count| (1..=most).contains(count));
             count.ok_or_else(|| format!("Enter a whole number from 1 to {most}."))
@@ -217,47 +219,47 @@ impl Inputs {
         };
         let optional = || (!text.is_empty()).then(|| time(1, MAX_LATENCY)).transpose();
         match input {
-            Input::Nodes => self.nodes = count(MAX_NODES)?,
-            Input::DataCentres => self.data_centres = count(MAX_DATA_CENTRES)?,
-            Input::Delay => self.delay = time(0, MAX_DELAY)?,
-            Input::Median => self.median = time(1, MAX_LATENCY)?,
-            Input::P99 => self.p99 = time(1, MAX_LATENCY)?,
-            Input::Target => self.target = time(1, MAX_TARGET)?,
-            Input::Disk => self.disk = time(1, MAX_DISK)?,
-            Input::WriteMedian => self.write_median = optional()?,
-            Input::WriteP99 => self.write_p99 = optional()?,
-            Input::MeasuredAt if text.is_empty() => self.measured_at = None,
-            Input::MeasuredAt => {
+            TuneInput::Nodes => self.nodes = count(MAX_NODES)?,
+            TuneInput::DataCentres => self.data_centres = count(MAX_DATA_CENTRES)?,
+            TuneInput::Delay => self.delay = time(0, MAX_DELAY)?,
+            TuneInput::Median => self.median = time(1, MAX_LATENCY)?,
+            TuneInput::P99 => self.p99 = time(1, MAX_LATENCY)?,
+            TuneInput::Target => self.target = time(1, MAX_TARGET)?,
+            TuneInput::Disk => self.disk = time(1, MAX_DISK)?,
+            TuneInput::WriteMedian => self.write_median = optional()?,
+            TuneInput::WriteP99 => self.write_p99 = optional()?,
+            TuneInput::MeasuredAt if text.is_empty() => self.measured_at = None,
+            TuneInput::MeasuredAt => {
                 parse::check_levels(text)?;
                 self.measured_at = Some(parse::configuration(text, self).ok_or(
                     "Enter N/R/W such as 3/2/2, 6/2/2/local or 3/QUORUM/ONE, with R and W at most N \
                      and both local or neither.",
                 )?);
             }
-            Input::Require => {
+            TuneInput::Require => {
                 self.required = parse::requirements(text).ok_or(
                     "Enter none, or any of fresh, fresh-everywhere, durable and available with commas.",
                 )?;
             }
-            Input::System => {
+            TuneInput::System => {
                 self.system = match &*text.to_ascii_lowercase() {
                     "dynamo" | "riak" => System::Dynamo,
                     "cassandra" | "scylla" | "scylladb" => System::Cassandra,
                     _ => return Err("Enter dynamo, riak, cassandra or scylladb.".into()),
                 }
             }
-            Input::Reads => {
+            TuneInput::Reads => {
                 let text = &parse::with_point(text)?;
                 let percent = format!("{}%", text.strip_suffix('%').unwrap_or(text));
                 self.reads = Rate::share(&percent).map_err(|_| "Enter a share from 0% to 100%.")?;
             }
-            Input::Failure => {
+            TuneInput::Failure => {
                 let found = Scenario::ALL.iter().find(|(_, name, _)| *name == text);
                 self.scenario = found
                     .ok_or("Enter none, one-down, two-down, partition or data-centre-lost.")?
                     .0;
             }
-            Input::Percentile => {
+            TuneInput::Percentile => {
                 self.percentile = match text.trim_start_matches('p') {
                     "95" => 950,
                     "99" => 990,
@@ -306,22 +308,23 @@ impl Inputs {
         self.percentile.min(990)
     }
 
-    fn wrong_measurement(&self) -> Option<(Input, String)> {
+    fn wrong_measurement(&self) -> Option<(TuneInput, String)> {
         let writes = match (self.write_median, self.write_p99) {
             (None, None) => None,
             (Some(median), Some(p99)) if p99 < median => {
-                return Some((Input::WriteP99, below_median(millis(p99), millis(median))));
+                return Some((TuneInput::WriteP99, below_median(millis(p99), millis(median))));
             }
             (Some(median), Some(_)) => Some(median),
             (median, _) => {
-                let input = if median.is_none() { Input::WriteMedian } else { Input::WriteP99 };
+                let input =
+                    if median.is_none() { TuneInput::WriteMedian } else { TuneInput::WriteP99 };
                 return Some((
                     input,
                     "Enter both the p50 and the p99 of writes, or neither.".into(),
                 ));
             }
         };
-        let wrong = |text: String| Some((Input::MeasuredAt, text));
+        let wrong = |text: String| Some((TuneInput::MeasuredAt, text));
         let Some(it) = self.measured_at else {
             return writes.and(wrong("Enter the N/R/W at which the writes were measured.".into()));
         };
@@ -345,23 +348,23 @@ impl Inputs {
         }
     }
 
-    fn contradiction(&self) -> Option<(Input, String)> {
+    fn contradiction(&self) -> Option<(TuneInput, String)> {
         let least_nodes = Inputs::least_nodes(self.scenario);
         if self.p99 < self.median {
-            Some((Input::P99, below_median(millis(self.p99), millis(self.median))))
+            Some((TuneInput::P99, below_median(millis(self.p99), millis(self.median))))
         } else if self.data_centres > self.nodes {
             Some((
-                Input::DataCentres,
+                TuneInput::DataCentres,
                 format!("Each data centre needs a node. Enter at most {}.", self.nodes),
             ))
         } else if self.scenario == Scenario::DataCentreLost && self.data_centres == 1 {
             Some((
-                Input::DataCentres,
+                TuneInput::DataCentres,
                 "Losing the only data centre loses everything. Enter at least 2.".into(),
             ))
         } else if self.nodes < least_nodes {
             Some((
-                Input::Nodes,
+                TuneInput::Nodes,
                 format!("This failure needs more nodes. Enter at least {least_nodes}."),
             ))
         } else {
@@ -370,27 +373,27 @@ impl Inputs {
     }
 
     /// An input as [`Inputs::read`] reads it.
-    pub fn text(&self, input: Input) -> String {
+    pub fn text(&self, input: TuneInput) -> String {
         match input {
-            Input::Nodes => self.nodes.to_string(),
-            Input::DataCentres => self.data_centres.to_string(),
-            Input::Delay => millis(self.delay),
-            Input::Median => millis(self.median),
-            Input::P99 => millis(self.p99),
-            Input::Reads => decimal(self.read_share() * 100.0),
-            Input::Failure => Scenario::ALL[self.scenario as usize].1.into(),
-            Input::Target => millis(self.target),
-            Input::Percentile => decimal(self.percentile as f64 / 10.0),
-            Input::System => System::ALL[self.system as usize].0.into(),
-            Input::Require if self.required.is_empty() => "none".into(),
-            Input::Require => self.required.names(","),
-            Input::Disk => millis(self.disk),
-            Input::MeasuredAt => self.measured_at.map_or_else(String::new, |it| {
+            TuneInput::Nodes => self.nodes.to_string(),
+            TuneInput::DataCentres => self.data_centres.to_string(),
+            TuneInput::Delay => millis(self.delay),
+            TuneInput::Median => millis(self.median),
+            TuneInput::P99 => millis(self.p99),
+            TuneInput::Reads => decimal(self.read_share() * 100.0),
+            TuneInput::Failure => Scenario::ALL[self.scenario as usize].1.into(),
+            TuneInput::Target => millis(self.target),
+            TuneInput::Percentile => decimal(self.percentile as f64 / 10.0),
+            TuneInput::System => System::ALL[self.system as usize].0.into(),
+            TuneInput::Require if self.required.is_empty() => "none".into(),
+            TuneInput::Require => self.required.names(","),
+            TuneInput::Disk => millis(self.disk),
+            TuneInput::MeasuredAt => self.measured_at.map_or_else(String::new, |it| {
                 let local = if it.mode == Strictness::Local { "/local" } else { "" };
                 format!("{}/{}/{}{local}", it.n, it.r, it.w)
             }),
-            Input::WriteMedian => self.write_median.map(millis).unwrap_or_default(),
-            Input::WriteP99 => self.write_p99.map(millis).unwrap_or_default(),
+            TuneInput::WriteMedian => self.write_median.map(millis).unwrap_or_default(),
+            TuneInput::WriteP99 => self.write_p99.map(millis).unwrap_or_default(),
         }
     }
 
@@ -402,7 +405,7 @@ impl Inputs {
     /// The fragment of a link: `tune&nodes=5&...`.
     pub fn fragment(&self) -> String {
         let mut fragment = String::from("tune");
-        for (input, name, _) in Input::ALL {
+        for (input, name, _) in TuneInput::ALL {
             let text = self.text(*input);
             if !text.is_empty() {
                 fragment.extend(["&", name, "=", &text]);
@@ -418,7 +421,7 @@ impl Inputs {
         let mut texts = Vec::new();
         for part in parts.filter(|part| !part.is_empty()) {
             let (name, text) = part.split_once('=').unwrap_or((part, ""));
-            match Input::ALL.iter().find(|it| it.1 == name) {
+            match TuneInput::ALL.iter().find(|it| it.1 == name) {
                 Some((input, ..)) => texts.push((*input, text)),
                 None => return Some(Err(format!("“Choose N, R and W” has no input “{name}”."))),
             }
@@ -473,7 +476,7 @@ pub(crate) fn quantiles(latency: Latency) -> [Duration; 2] {
             let mut delays = Histogram::default();
             for event in 0..4_000_u32 {
                 let delay = latency.sample(Seed(0).draw("quantiles", &event));
-                delays.count(Some(delay.as_micros()), Example { seed: 0, event });
+                delays.count(Some(delay.as_micros()), SampleRun { seed: 0, event });
             }
             [500, 990].map(|thousandths| {
                 let micros = delays.percentile(thousandths).and_then(|it| it.value).unwrap_or(1);

@@ -1,9 +1,9 @@
 //! Latency against risk, for every configuration.
 
-use dynamo_scene::chart::{Chart, Line, Mark, Scale};
+use dynamo_scene::chart::{Chart, Mark, Scale, Series};
 
 use super::{Tuning, figures};
-use crate::histogram::Example;
+use crate::histogram::SampleRun;
 
 /// A scatter plot. Its first line has the rows that are not part of the advice, and each further
 /// line is one of [`super::Advice::picks`].
@@ -12,7 +12,7 @@ pub struct Plot {
     /// The scales and the points.
     pub chart: Chart,
     /// For each point in order, the index in [`Tuning::trials`] and a request with its latency.
-    pub examples: Vec<(usize, Example)>,
+    pub examples: Vec<(usize, SampleRun)>,
 }
 
 impl Tuning {
@@ -20,7 +20,7 @@ impl Tuning {
     pub fn plot(&self) -> Option<Plot> {
         let (inputs, picks) = (&self.inputs, self.picks());
         let percentile = inputs.short_percentile();
-        let mut lines = vec![Line::default(); 1 + picks.len()];
+        let mut lines = vec![Series::default(); 1 + picks.len()];
         let mut examples = vec![Vec::new(); lines.len()];
         let (mut slowest, mut riskiest) = (0.0_f64, 0.0_f64);
         for (row, it) in self.rows.iter().enumerate() {

@@ -8,7 +8,7 @@ use dynamo_sim::{Time, english};
 
 use super::fit::Timing;
 use super::inputs::millis;
-use super::{Configuration, Input, Inputs, Scenario, System};
+use super::{Configuration, Inputs, Scenario, System, TuneInput};
 use crate::measure::Scope;
 
 /// Requests of one run are correlated, so runs are short.
@@ -192,7 +192,10 @@ impl<'a> Traffic<'a> {
         let mut text = match inputs.data_centres {
             1 => nodes,
             count => {
-                format!("{nodes} in {count} data centres {} ms apart", inputs.text(Input::Delay))
+                format!(
+                    "{nodes} in {count} data centres {} ms apart",
+                    inputs.text(TuneInput::Delay)
+                )
             }
         };
         let [reads, writes] =
@@ -215,7 +218,7 @@ impl<'a> Traffic<'a> {
             "Requests per second: {rate} on {keys} hot keys, {reads}% reads.",
             rate = english::thousands(self.rate),
             keys = self.keys,
-            reads = inputs.text(Input::Reads)
+            reads = inputs.text(TuneInput::Reads)
         );
         text + " Rates cover the requests during a failure, from its detection on."
     }

@@ -6,7 +6,7 @@ use dynamo_core::{Key, Strictness};
 use dynamo_lab::measure::Measure;
 use dynamo_lab::result::CellResult;
 use dynamo_lab::tune::{
-    Advice, Configuration, Depth, Input, Inputs, Requirement, Role, Tone, Tuning, Verdict,
+    Advice, Configuration, Depth, Inputs, Rating, Requirement, Role, Tone, TuneInput, Tuning,
 };
 use dynamo_sim::trace::{Ended, EventId};
 use dynamo_sim::{Run, Script, TraceEvent};
@@ -112,7 +112,7 @@ fn conflicting_requirements_give_two_sides_and_no_winner() {
             advice.picks.iter().all(|pick| pick.weaknesses[0].1),
             "each side names what it gives up"
         );
-        assert!(tuning.rows().iter().all(|row| row.verdict != Verdict::Recommended));
+        assert!(tuning.rows().iter().all(|row| row.verdict != Rating::Recommended));
     }
     assert_eq!(picks(&advice("nodes=1", 1)), [(Role::Closest, "N=1 R=1 W=1 strict".into())]);
 }
@@ -173,7 +173,9 @@ fn the_answer_is_given_in_the_terms_of_the_system() {
 
 #[test]
 fn times_are_read_as_people_and_tools_write_them() {
-    let read = |text: &str| Inputs::read(&[(Input::Target, text)]).map(|it| it.text(Input::Target));
+    let read = |text: &str| {
+        Inputs::read(&[(TuneInput::Target, text)]).map(|it| it.text(TuneInput::Target))
+    };
     for (text, millis) in [
         ("1502.50us", "1.503"),
         ("36365.00us", "36.365"),
@@ -189,7 +191,7 @@ fn times_are_read_as_people_and_tools_write_them() {
         assert!(read(text).is_err(), "{text}");
     }
     let at = |text: &str| {
-        inputs(&format!("measured-at={text}&nodes=6&data-centres=2")).text(Input::MeasuredAt)
+        inputs(&format!("measured-at={text}&nodes=6&data-centres=2")).text(TuneInput::MeasuredAt)
     };
     assert_eq!(at("3/LOCAL_QUORUM/LOCAL_ONE"), "6/2/1/local");
 }
@@ -405,7 +407,7 @@ fn across_clusters_the_winner_meets_the_requirements_and_does_not_depend_on_the_
                 );
                 assert_eq!(warnings, [""; 0], "{text}");
             }
-            let Some(winner) = rows.iter().find(|row| row.verdict == Verdict::Recommended) else {
+            let Some(winner) = rows.iter().find(|row| row.verdict == Rating::Recommended) else {
                 conflicts += 1;
                 continue;
             };
@@ -414,7 +416,7 @@ fn across_clusters_the_winner_meets_the_requirements_and_does_not_depend_on_the_
             broken.retain(|it| *it != Requirement::FreshEverywhere);
             assert_eq!(broken, [], "{text}: {}", winner.configuration);
             let [read, write, failed, ..] = &winner.trial.figures.columns;
-            let target = inputs(&text).text(Input::Target).parse().ok();
+            let target = inputs(&text).text(TuneInput::Target).parse().ok();
             assert!(failed.value < Some(1.0), "{text}: {failed:?}");
             assert!(advice.is_tie || read.value <= target && write.value <= target, "{text}");
         }

@@ -4,7 +4,7 @@
 use dynamo_core::Strictness;
 use dynamo_lab::measure::Measure;
 use dynamo_lab::tune::{
-    Configuration, Depth, Input, Inputs, Requirement, Row, Trial, Tuning, Verdict,
+    Configuration, Depth, Inputs, Rating, Requirement, Row, Trial, TuneInput, Tuning,
 };
 use dynamo_sim::{Run, Script};
 
@@ -151,7 +151,7 @@ fn each_side_of_a_partition_follows_the_quorum_arithmetic() {
         "the sides miss each other's writes"
     );
     assert_eq!(strict.trial.figures.columns[3].text, "none observed");
-    assert_eq!(strict.verdict, Verdict::Unavailable);
+    assert_eq!(strict.verdict, Rating::Unavailable);
 }
 
 #[test]
@@ -164,7 +164,7 @@ fn a_lost_data_centre_loses_only_writes_that_no_other_had_acknowledged() {
         assert_eq!(figures.columns[2].value > Some(0.0), it.r == 3 || it.w == 3, "{it}");
     }
     let best = row(&tuning, "N=3 R=2 W=2 strict");
-    assert_eq!(best.verdict, Verdict::Recommended);
+    assert_eq!(best.verdict, Rating::Recommended);
     let median = |side: usize| best.trial.sides[side].1.medians[0].value.expect("reads");
     assert!((median(0) - median(1) - 80.0).abs() < 5.0, "failing over costs a round trip");
 }
@@ -255,7 +255,10 @@ fn inputs_start_from_the_cluster_as_it_is_now() {
     assert_eq!(of(zones), inputs("nodes=4&data-centres=2&delay=25&percentile=99"));
     let other = of("latency=exponential-10ms\nat 1s cut n1 from n2");
     let number = |input| other.text(input).parse::<f64>().expect("a number");
-    assert!((number(Input::Median) - 6.9).abs() < 0.5 && (number(Input::P99) - 46.0).abs() < 5.0);
+    assert!(
+        (number(TuneInput::Median) - 6.9).abs() < 0.5
+            && (number(TuneInput::P99) - 46.0).abs() < 5.0
+    );
 
     for cluster in [
         "nodes=3\nat 1s cut n1 from n2 n3",

@@ -1,8 +1,8 @@
 //! Demonstrations from random states of free play, with faults and requests still open.
 
 use dynamo_core::Duration;
-use dynamo_sim::chance::Seed;
 use dynamo_sim::hold::{HOLD, reference};
+use dynamo_sim::randomness::Seed;
 use dynamo_sim::{Command, Moment, Run};
 
 use super::{check_demonstrations, script};

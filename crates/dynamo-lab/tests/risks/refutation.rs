@@ -2,7 +2,7 @@
 
 use dynamo_core::{Duration, NodeId};
 use dynamo_lab::risks::{Answers, Outage, Risk, Staleness};
-use dynamo_sim::chance::Seed;
+use dynamo_sim::randomness::Seed;
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{Command, Moment, Run, Script, Time};
 

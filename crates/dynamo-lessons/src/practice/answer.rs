@@ -8,7 +8,7 @@ pub struct Part {
     /// What is asked.
     pub label: String,
     /// How the student responds.
-    pub input: Input,
+    pub input: ResponseKind,
     /// The items to select from, or the nodes of a clock.
     pub options: Vec<String>,
     /// The right response, in the form that [`Part::read`] returns.
@@ -17,7 +17,7 @@ pub struct Part {
 
 /// How a student responds. Selected items are separated by commas.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Input {
+pub enum ResponseKind {
     /// Selects one item.
     One,
     /// Selects items in any order.
@@ -29,7 +29,12 @@ pub enum Input {
 }
 
 impl Part {
-    pub(super) fn new(label: &str, input: Input, options: Vec<String>, answer: &str) -> Self {
+    pub(super) fn new(
+        label: &str,
+        input: ResponseKind,
+        options: Vec<String>,
+        answer: &str,
+    ) -> Self {
         let part = Part { label: label.into(), input, options, answer: String::new() };
         Part { answer: part.read(answer).expect("the engine's answer is a valid response"), ..part }
     }
@@ -40,17 +45,17 @@ impl Part {
     ///
     /// What to enter instead.
     pub fn read(&self, response: &str) -> Result<String, String> {
-        if self.input == Input::Clock {
+        if self.input == ResponseKind::Clock {
             return self.read_clock(response);
         }
         let position = |item: &str| self.options.iter().position(|it| it == item.trim());
         let mut selected: Vec<usize> = response.split(',').filter_map(position).collect();
-        if self.input != Input::Sequence {
+        if self.input != ResponseKind::Sequence {
             selected.sort_unstable();
         }
         let selected: Vec<&str> = selected.iter().map(|it| self.options[*it].as_str()).collect();
         match self.input {
-            Input::One if selected.len() != 1 => Err("Select one option.".into()),
+            ResponseKind::One if selected.len() != 1 => Err("Select one option.".into()),
             _ if selected.is_empty() => Err("Select at least one option.".into()),
             _ => Ok(selected.join(", ")),
         }

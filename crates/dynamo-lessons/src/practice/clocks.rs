@@ -6,9 +6,11 @@ use dynamo_core::NodeId;
 use dynamo_core::clock::VectorClock;
 use dynamo_core::versions::Mark;
 
-use super::answer::{Input, Part};
+use super::answer::{Part, ResponseKind};
 use super::draw::Draw;
-use super::problem::{Problem, key, last_read, list, millis, nodes, run, strings, table, view_at};
+use super::problem::{
+    PracticeProblem, key, last_read, list, millis, nodes, run, strings, table, view_at,
+};
 use crate::Tab;
 
 const RELATIONS: [&str; 3] = ["X descends from Y", "Y descends from X", "they are concurrent"];
@@ -19,7 +21,7 @@ fn printed(clock: &VectorClock) -> String {
     format!("[{}]", list(clock.iter().map(|(actor, count)| format!("{}:{count}", actor.node()))))
 }
 
-pub(super) fn problem(draw: &mut Draw) -> Problem {
+pub(super) fn problem(draw: &mut Draw) -> PracticeProblem {
     let count = draw.between(3, 4);
     let all = draw.shuffled(nodes(count));
     // Two clients extend a common history. Through one coordinator, their clocks would be ordered.
@@ -83,7 +85,7 @@ pub(super) fn problem(draw: &mut Draw) -> Problem {
         let names = list(actors.map(|(actor, _)| actor.node()));
         if names.is_empty() { "no entry".into() } else { names }
     };
-    Problem {
+    PracticeProblem {
         statement: format!(
             "Two versions of a key have these vector clocks. A missing entry counts as zero.\n\n{}",
             table(
@@ -93,10 +95,15 @@ pub(super) fn problem(draw: &mut Draw) -> Problem {
         ),
         figure: None,
         parts: vec![
-            Part::new("How the versions are related", Input::One, strings(RELATIONS), relation),
+            Part::new(
+                "How the versions are related",
+                ResponseKind::One,
+                strings(RELATIONS),
+                relation,
+            ),
             Part::new(
                 "The smallest clock that covers both, whatever their relation",
-                Input::Clock,
+                ResponseKind::Clock,
                 strings(nodes(count)),
                 &printed(&merged),
             ),

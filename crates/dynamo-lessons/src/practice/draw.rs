@@ -1,8 +1,8 @@
 //! The random choices of one problem.
 
-use dynamo_sim::chance::{Chance, Seed};
+use dynamo_sim::randomness::{RandomBits, Seed};
 
-pub(super) struct Draw(Chance);
+pub(super) struct Draw(RandomBits);
 
 impl Draw {
     pub(super) fn new(seed: u32, kind: &str, index: u32) -> Self {

@@ -1,8 +1,8 @@
 //! Problems about the values that a get returns after several puts.
 
-use super::answer::{Input, Part};
+use super::answer::{Part, ResponseKind};
 use super::draw::Draw;
-use super::problem::{Problem, key, last_read, list, millis, run, strings, table, view_at};
+use super::problem::{PracticeProblem, key, last_read, list, millis, run, strings, table, view_at};
 use crate::Tab;
 
 const VALUES: [&str; 5] = ["bread", "eggs", "jam", "milk", "tea"];
@@ -41,7 +41,7 @@ fn requests(draw: &mut Draw) -> Vec<(usize, Option<&'static str>)> {
     requests
 }
 
-pub(super) fn problem(draw: &mut Draw) -> Problem {
+pub(super) fn problem(draw: &mut Draw) -> PracticeProblem {
     let requests = requests(draw);
     let (mut lines, mut rows) = (Vec::new(), Vec::new());
     for (index, (client, value)) in requests.iter().chain([&(1, None)]).enumerate() {
@@ -63,7 +63,7 @@ pub(super) fn problem(draw: &mut Draw) -> Problem {
         let request = value.map_or("get".into(), |it| format!("put {it}"));
         format!("{} | c{client} {request} | {}", index + 1, stored(index + 1))
     });
-    Problem {
+    PracticeProblem {
         statement: format!(
             "Clients use one key with dotted version vectors, and each request reaches all \
              replicas before the next begins. A put sends the context of its client's previous \
@@ -74,7 +74,7 @@ pub(super) fn problem(draw: &mut Draw) -> Problem {
         figure: None,
         parts: vec![Part::new(
             "The values that the next get returns",
-            Input::Subset,
+            ResponseKind::Subset,
             strings(VALUES),
             &list(last_read(&run)),
         )],

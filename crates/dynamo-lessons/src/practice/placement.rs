@@ -5,9 +5,11 @@ use dynamo_core::{Duration, Fact, Key, NodeId};
 use dynamo_sim::trace::Record;
 use dynamo_sim::{Script, TraceEvent, View};
 
-use super::answer::{Input, Part};
+use super::answer::{Part, ResponseKind};
 use super::draw::Draw;
-use super::problem::{Figure, Problem, key, list, millis, nodes, run, strings, table, view_at};
+use super::problem::{
+    Figure, PracticeProblem, key, list, millis, nodes, run, strings, table, view_at,
+};
 use crate::Tab;
 
 const RULE: &str = "The ring has the positions 0 to 99, clockwise, and each node has two tokens.";
@@ -67,7 +69,7 @@ fn holders(view: &View, key: &Key) -> Vec<NodeId> {
     view.nodes.keys().copied().filter(holds).collect()
 }
 
-pub(super) fn preference_list(draw: &mut Draw) -> Problem {
+pub(super) fn preference_list(draw: &mut Draw) -> PracticeProblem {
     let (count, n, cart) = (6, draw.between(3, 4), key("cart"));
     // Most walks should pass a second token of a node, which is what students get wrong.
     let must_skip = draw.between(0, 3) > 0;
@@ -93,7 +95,7 @@ pub(super) fn preference_list(draw: &mut Draw) -> Problem {
     let last = fallback.unwrap_or(&primaries[n - 1]);
     let length = walk.iter().position(|it| it.1 == *last).map_or(0, |it| it + 1);
     let (at, all) = (figure.keys[0].0, strings(nodes(count)));
-    Problem {
+    PracticeProblem {
         statement: format!(
             "{RULE}\n\n{}\n\nN = {n}, and the quorum is sloppy. Node {down} is down. A client \
              puts the key *cart*, which is at position {at}.",
@@ -104,13 +106,13 @@ pub(super) fn preference_list(draw: &mut Draw) -> Problem {
                 &format!(
                     "The first {n} nodes of the preference list, in order, whether up or down"
                 ),
-                Input::Sequence,
+                ResponseKind::Sequence,
                 all.clone(),
                 &list(primaries),
             ),
             Part::new(
                 "The nodes that store the value, including any fallback",
-                Input::Subset,
+                ResponseKind::Subset,
                 all,
                 &list(&stored),
             ),
@@ -133,7 +135,7 @@ pub(super) fn preference_list(draw: &mut Draw) -> Problem {
     }
 }
 
-pub(super) fn membership(draw: &mut Draw) -> Problem {
+pub(super) fn membership(draw: &mut Draw) -> PracticeProblem {
     const STAYS: &str = "none";
     let (is_join, n) = (draw.coin(), draw.between(1, 2));
     let verb = if is_join { "joins" } else { "leaves" };
@@ -174,14 +176,19 @@ pub(super) fn membership(draw: &mut Draw) -> Problem {
             was != is
         });
         let label = format!("{name} moves {}", if is_join { "from" } else { "to" });
-        parts.push(Part::new(&label, Input::One, options.clone(), other.map_or(STAYS, |it| it)));
+        parts.push(Part::new(
+            &label,
+            ResponseKind::One,
+            options.clone(),
+            other.map_or(STAYS, |it| it),
+        ));
         rows.push(format!("{name} | {} | {}", list(old), list(new)));
     }
     let question = match is_join {
         true => "which node hands it over and no longer stores it",
         false => "which node receives it that did not store it before",
     };
-    Problem {
+    PracticeProblem {
         statement: format!(
             "{RULE}\n\n{}\n\nThe keys are {}.\n\nN = {n}. Node {node} {verb}. For each key, {question}? \
              Select “{STAYS}” if the key does not move.",

@@ -12,7 +12,7 @@ use crate::{Block, Tab};
 
 /// A generated problem.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Problem {
+pub struct PracticeProblem {
     /// All that is needed to solve it, in Markdown.
     pub statement: String,
     /// The ring that the statement describes, if it has one.
@@ -42,7 +42,7 @@ pub struct Figure {
     pub marked: (NodeId, &'static str),
 }
 
-impl Problem {
+impl PracticeProblem {
     /// The statement, parsed.
     pub fn statement_blocks(&self) -> Vec<Block> {
         parsed(&self.statement)

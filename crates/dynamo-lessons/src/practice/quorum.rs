@@ -4,9 +4,11 @@ use dynamo_core::NodeId;
 use dynamo_sim::Run;
 use dynamo_sim::trace::Ended;
 
-use super::answer::{Input, Part};
+use super::answer::{Part, ResponseKind};
 use super::draw::Draw;
-use super::problem::{Problem, key, list, millis, nodes, results, run, strings, table, view_at};
+use super::problem::{
+    PracticeProblem, key, list, millis, nodes, results, run, strings, table, view_at,
+};
 use crate::Tab;
 
 const OUTCOMES: [&str; 2] = ["succeeds", "fails"];
@@ -21,7 +23,7 @@ struct Request {
     via: NodeId,
 }
 
-pub(super) fn problem(draw: &mut Draw) -> Problem {
+pub(super) fn problem(draw: &mut Draw) -> PracticeProblem {
     // The outcomes are drawn first, so that all combinations are equally likely.
     let outcomes = [(); 4].map(|()| draw.coin());
     loop {
@@ -36,7 +38,7 @@ fn successes(run: &Run) -> Vec<bool> {
 }
 
 /// `None` if the drawn cluster has too few requests that succeed, or too few that fail.
-fn with_outcomes(draw: &mut Draw, outcomes: [bool; 4]) -> Option<Problem> {
+fn with_outcomes(draw: &mut Draw, outcomes: [bool; 4]) -> Option<PracticeProblem> {
     let count = draw.between(5, 7);
     let n = draw.between(3, count - 2);
     let (r, w) = (draw.between(1, n), draw.between(2, n));
@@ -93,9 +95,9 @@ fn with_outcomes(draw: &mut Draw, outcomes: [bool; 4]) -> Option<Problem> {
         let needed = if kind == "put" { format!("W = {w}") } else { format!("R = {r}") };
         reasons
             .push(format!("{mode} {kind} through {via} | {} | {needed}", counted.count().min(n)));
-        parts.push(Part::new(&label, Input::One, strings(OUTCOMES), outcome));
+        parts.push(Part::new(&label, ResponseKind::One, strings(OUTCOMES), outcome));
     }
-    Some(Problem {
+    Some(PracticeProblem {
         statement: format!(
             "N = {n}, R = {r} and W = {w}. The primary replicas of a key are {}. A network \
              partition splits the cluster:\n\n{}\n\nEach client reaches the node that it contacts, \

@@ -4,7 +4,7 @@ use std::fmt;
 use std::str::FromStr;
 
 use super::draw::Draw;
-use super::problem::{Problem, list};
+use super::problem::{PracticeProblem, list};
 use super::{clocks, history, placement, quorum};
 
 /// The most problems of one kind. A full set still fits the 4,096 characters that SCORM stores.
@@ -12,7 +12,7 @@ pub const MAX_PER_KIND: u8 = 8;
 
 /// A kind of problem.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kind {
+pub enum ProblemKind {
     /// The preference list of a key, with virtual nodes and a node down.
     PreferenceList,
     /// The keys that move when a node joins or leaves.
@@ -25,99 +25,106 @@ pub enum Kind {
     History,
 }
 
-impl Kind {
+impl ProblemKind {
     /// All kinds, in the order of a set.
-    pub const ALL: &[Kind] =
-        &[Kind::PreferenceList, Kind::Membership, Kind::Clocks, Kind::Quorum, Kind::History];
+    pub const ALL: &[ProblemKind] = &[
+        ProblemKind::PreferenceList,
+        ProblemKind::Membership,
+        ProblemKind::Clocks,
+        ProblemKind::Quorum,
+        ProblemKind::History,
+    ];
 
     /// Its name in links and gradebooks.
     pub fn name(self) -> &'static str {
         match self {
-            Kind::PreferenceList => "preference-list",
-            Kind::Membership => "membership",
-            Kind::Clocks => "clocks",
-            Kind::Quorum => "quorum",
-            Kind::History => "history",
+            ProblemKind::PreferenceList => "preference-list",
+            ProblemKind::Membership => "membership",
+            ProblemKind::Clocks => "clocks",
+            ProblemKind::Quorum => "quorum",
+            ProblemKind::History => "history",
         }
     }
 
     /// Its heading.
     pub fn title(self) -> &'static str {
         match self {
-            Kind::PreferenceList => "Preference list",
-            Kind::Membership => "Keys that move",
-            Kind::Clocks => "Comparing vector clocks",
-            Kind::Quorum => "Quorums in a partition",
-            Kind::History => "What a get returns",
+            ProblemKind::PreferenceList => "Preference list",
+            ProblemKind::Membership => "Keys that move",
+            ProblemKind::Clocks => "Comparing vector clocks",
+            ProblemKind::Quorum => "Quorums in a partition",
+            ProblemKind::History => "What a get returns",
         }
     }
 
     /// The problem of this kind with this index. Stored responses refer to it, so it must stay the
     /// same in later versions.
-    pub fn problem(self, seed: u32, index: u8) -> Problem {
+    pub fn problem(self, seed: u32, index: u8) -> PracticeProblem {
         let draw = &mut Draw::new(seed, self.name(), index.into());
         match self {
-            Kind::PreferenceList => placement::preference_list(draw),
-            Kind::Membership => placement::membership(draw),
-            Kind::Clocks => clocks::problem(draw),
-            Kind::Quorum => quorum::problem(draw),
-            Kind::History => history::problem(draw),
+            ProblemKind::PreferenceList => placement::preference_list(draw),
+            ProblemKind::Membership => placement::membership(draw),
+            ProblemKind::Clocks => clocks::problem(draw),
+            ProblemKind::Quorum => quorum::problem(draw),
+            ProblemKind::History => history::problem(draw),
         }
     }
 }
 
 /// How many problems of each kind are posed, written as `clocks:2,quorum:1`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Set([u8; Kind::ALL.len()]);
+pub struct PracticeSet([u8; ProblemKind::ALL.len()]);
 
-impl Default for Set {
+impl Default for PracticeSet {
     /// One problem of each kind.
     fn default() -> Self {
-        Set([1; _])
+        PracticeSet([1; _])
     }
 }
 
-impl Set {
+impl PracticeSet {
     /// The number of problems of a kind.
-    pub fn count(self, kind: Kind) -> u8 {
+    pub fn count(self, kind: ProblemKind) -> u8 {
         self.0[kind as usize]
     }
 
     /// The set with another number of problems of a kind.
     #[must_use]
-    pub fn with(mut self, kind: Kind, count: u8) -> Self {
+    pub fn with(mut self, kind: ProblemKind, count: u8) -> Self {
         self.0[kind as usize] = count.min(MAX_PER_KIND);
         self
     }
 
     /// The kind of each problem, and its index within that kind.
-    pub fn entries(self) -> impl Iterator<Item = (Kind, u8)> {
-        Kind::ALL.iter().flat_map(move |&kind| (0..self.count(kind)).map(move |it| (kind, it)))
+    pub fn entries(self) -> impl Iterator<Item = (ProblemKind, u8)> {
+        ProblemKind::ALL
+            .iter()
+            .flat_map(move |&kind| (0..self.count(kind)).map(move |it| (kind, it)))
     }
 }
 
-impl fmt::Display for Set {
+impl fmt::Display for PracticeSet {
     fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let used = Kind::ALL.iter().filter(|kind| self.count(**kind) > 0);
+        let used = ProblemKind::ALL.iter().filter(|kind| self.count(**kind) > 0);
         let used: Vec<_> = used.map(|it| format!("{}:{}", it.name(), self.count(*it))).collect();
         to.write_str(&used.join(","))
     }
 }
 
-impl FromStr for Set {
+impl FromStr for PracticeSet {
     type Err = String;
 
     /// A kind without a count has one problem. An empty text and `all` mean one of each kind.
-    fn from_str(text: &str) -> Result<Set, String> {
+    fn from_str(text: &str) -> Result<PracticeSet, String> {
         let text = text.trim().to_lowercase().replace('_', "-");
         if matches!(text.as_str(), "" | "all") {
-            return Ok(Set::default());
+            return Ok(PracticeSet::default());
         }
-        let mut set = Set([0; _]);
+        let mut set = PracticeSet([0; _]);
         for entry in text.split([',', ';', '+']).filter(|it| !it.trim().is_empty()) {
             let (name, count) = entry.split_once([':', '=']).unwrap_or((entry, "1"));
-            let (name, names) = (name.trim(), Kind::ALL.iter().map(|it| it.name()));
-            let kind = Kind::ALL.iter().find(|it| it.name() == name);
+            let (name, names) = (name.trim(), ProblemKind::ALL.iter().map(|it| it.name()));
+            let kind = ProblemKind::ALL.iter().find(|it| it.name() == name);
             let kind = *kind
                 .ok_or_else(|| format!("“{name}” is not a kind of problem; use {}", list(names)))?;
             let count =

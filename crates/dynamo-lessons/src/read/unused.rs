@@ -4,7 +4,7 @@ use dynamo_sim::script::nearest;
 
 use crate::markdown::{Block, plain};
 use crate::syntax::problem;
-use crate::{Act, Problem, Step, ViewBlock};
+use crate::{Act, LessonStep, Problem, ViewBlock};
 
 pub(crate) const SECTION: &str = "these questions are ignored, because another `## Questions` follows. \
     Move them to the end of that section";
@@ -23,7 +23,7 @@ const AFTER_UNTIL: &str = "a step ends at one `until`, so the rest of this block
     written. Move it to a step of its own, or begin an exercise with its `goal` line";
 
 /// The languages of the blocks that the engine reads.
-const LANGUAGES: [&str; 3] = ["dynamo", ViewBlock::LANGUAGE, Step::REQUIREMENTS];
+const LANGUAGES: [&str; 3] = ["dynamo", ViewBlock::LANGUAGE, LessonStep::REQUIREMENTS];
 
 type Items = [(Option<bool>, Vec<Block>)];
 
@@ -119,7 +119,7 @@ impl Warnings {
         }
     }
 
-    pub(crate) fn check_heading(&mut self, step: &Step) {
+    pub(crate) fn check_heading(&mut self, step: &LessonStep) {
         let is_review = matches!(&*step.title.to_lowercase(), "questions" | "review questions");
         if is_review && step.act == Act::Read && !step.prediction.is_empty() {
             self.add(
@@ -146,7 +146,7 @@ impl Warnings {
         }
     }
 
-    pub(crate) fn check_view(&mut self, fence: usize, code: &str, earlier: &[Step]) {
+    pub(crate) fn check_view(&mut self, fence: usize, code: &str, earlier: &[LessonStep]) {
         for keyword in ["mode", "chart", "clocks", "layout", "solution"] {
             self.check_repeated(&mut None, fence, code, keyword);
         }

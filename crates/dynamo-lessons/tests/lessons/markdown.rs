@@ -1,10 +1,10 @@
 //! Ordinary Markdown works in a lesson.
 
-use dynamo_lessons::{Block, Inline, Lesson, Step};
+use dynamo_lessons::{Block, Inline, Lesson, LessonStep};
 
 const START: &str = "```dynamo\ndynamo 1\nsetup nodes=3\n```\n## Step\n";
 
-fn step(text: &str) -> Step {
+fn step(text: &str) -> LessonStep {
     let parse = |text: String| text.parse::<Lesson>().expect("a lesson").steps.remove(0);
     let text = format!("# Title\n{START}{text}\n");
     assert_eq!(parse(text.replace('\n', "\r\n")), parse(text.clone()));

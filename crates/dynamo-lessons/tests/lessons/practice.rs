@@ -3,7 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use dynamo_lessons::practice::{Kind, Problem, Set};
+use dynamo_lessons::practice::{PracticeProblem, PracticeSet, ProblemKind};
 
 const SEEDS: u32 = 1_000;
 
@@ -108,12 +108,12 @@ fn history(text: &str, _: &[&str]) -> Vec<String> {
     vec![sorted(stored)]
 }
 
-fn answers(problem: &Problem) -> Vec<String> {
+fn answers(problem: &PracticeProblem) -> Vec<String> {
     problem.parts.iter().map(|it| it.answer.clone()).collect()
 }
 
 /// Checks all answers, and returns the problems.
-fn solved(kind: Kind, solve: fn(&str, &[&str]) -> Vec<String>) -> Vec<Problem> {
+fn solved(kind: ProblemKind, solve: fn(&str, &[&str]) -> Vec<String>) -> Vec<PracticeProblem> {
     let problems: Vec<_> = (0..SEEDS).map(|seed| kind.problem(seed, 0)).collect();
     for problem in &problems {
         let labels: Vec<_> = problem.parts.iter().map(|it| it.label.as_str()).collect();
@@ -136,7 +136,11 @@ fn solved(kind: Kind, solve: fn(&str, &[&str]) -> Vec<String>) -> Vec<Problem> {
 
 /// The best fixed guess is right no more often than a random one of `choices`, within four
 /// standard deviations.
-fn assert_chance<T: Ord>(problems: &[Problem], choices: u32, answer: impl Fn(&Problem) -> T) {
+fn assert_chance<T: Ord>(
+    problems: &[PracticeProblem],
+    choices: u32,
+    answer: impl Fn(&PracticeProblem) -> T,
+) {
     let mut counts = BTreeMap::<T, u32>::new();
     for problem in problems {
         *counts.entry(answer(problem)).or_default() += 1;
@@ -147,7 +151,7 @@ fn assert_chance<T: Ord>(problems: &[Problem], choices: u32, answer: impl Fn(&Pr
 
 #[test]
 fn preference_lists() {
-    let problems = solved(Kind::PreferenceList, preference_list);
+    let problems = solved(ProblemKind::PreferenceList, preference_list);
     // The ordered triples of six nodes, and the unordered ones.
     assert_chance(&problems, 120, answers);
     assert_chance(&problems, 20, |it| it.parts[1].answer.clone());
@@ -157,7 +161,7 @@ fn preference_lists() {
 
 #[test]
 fn keys_that_move() {
-    let problems = solved(Kind::Membership, membership);
+    let problems = solved(ProblemKind::Membership, membership);
     // At least one of five keys moves, to or from one of four nodes.
     assert_chance(&problems, 31 * 4, answers);
     assert_chance(&problems, 2, |it| it.statement.contains("joins"));
@@ -165,7 +169,7 @@ fn keys_that_move() {
 
 #[test]
 fn vector_clocks() {
-    let problems = solved(Kind::Clocks, clocks);
+    let problems = solved(ProblemKind::Clocks, clocks);
     assert_chance(&problems, 3, |it| it.parts[0].answer.clone());
     // The relations, times three counters from 1 to 4.
     assert_chance(&problems, 3 * 64, answers);
@@ -173,12 +177,12 @@ fn vector_clocks() {
 
 #[test]
 fn quorums() {
-    assert_chance(&solved(Kind::Quorum, quorum), 16, answers);
+    assert_chance(&solved(ProblemKind::Quorum, quorum), 16, answers);
 }
 
 #[test]
 fn histories() {
-    let problems = solved(Kind::History, history);
+    let problems = solved(ProblemKind::History, history);
     // The last put always survives, and each of the other four may.
     assert_chance(&problems, 16, answers);
     assert_chance(&problems, 16, |problem| {
@@ -190,7 +194,7 @@ fn histories() {
 
 #[test]
 fn a_clock_is_read_in_any_common_notation() {
-    let mut problems = (0..).map(|seed| Kind::Clocks.problem(seed, 0).parts.remove(1));
+    let mut problems = (0..).map(|seed| ProblemKind::Clocks.problem(seed, 0).parts.remove(1));
     let part = problems.find(|it| it.options.len() == 3).expect("three nodes");
     for text in ["[n1:2, n3:1]", "N3=1;n1 = 2", "[(n1,2),(n2,0),(n3,1)]", "<2, 0, 1>", " 2 0 1 "] {
         assert_eq!(part.read(text).as_deref(), Ok("[n1:2, n3:1]"), "{text}");
@@ -209,9 +213,9 @@ fn a_clock_is_read_in_any_common_notation() {
 
 #[test]
 fn a_set_is_read_from_a_link() {
-    let read = |text: &str| text.parse::<Set>().map(|it| it.to_string());
+    let read = |text: &str| text.parse::<PracticeSet>().map(|it| it.to_string());
     assert_eq!(read("Quorum, preference_list = 2;").as_deref(), Ok("preference-list:2,quorum:1"));
-    assert_eq!(read(""), Ok(Set::default().to_string()));
+    assert_eq!(read(""), Ok(PracticeSet::default().to_string()));
     for (text, error) in
         [("ring:1", "use preference-list, "), ("clocks:9", "0 to 8"), ("clocks:0", "at least one")]
     {
@@ -222,7 +226,7 @@ fn a_set_is_read_from_a_link() {
 /// Links, printed keys and stored responses refer to a problem only by its seed.
 #[test]
 fn a_seed_keeps_its_problems() {
-    let answers = Kind::ALL.iter().map(|kind| answers(&kind.problem(7, 1)).join("; "));
+    let answers = ProblemKind::ALL.iter().map(|kind| answers(&kind.problem(7, 1)).join("; "));
     assert_eq!(
         answers.collect::<Vec<_>>(),
         [

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use dynamo_lessons::practice::{Input, Kind};
+use dynamo_lessons::practice::{ProblemKind, ResponseKind};
 use dynamo_lessons::{Act, Answer, Lesson, plain};
 
 fn quizzes() -> Vec<(String, Vec<Answer>)> {
@@ -152,11 +152,12 @@ fn no_cue_earns_more_points_than_a_fixed_guess() {
 #[test]
 fn no_cue_solves_practice_problems() {
     const PROBLEMS: u32 = 100;
-    for kind in Kind::ALL {
+    for kind in ProblemKind::ALL {
         // An order or a clock cannot be guessed from the options, so only the rest is tried.
         let parts = |seed| -> Vec<Options> {
             let parts = kind.problem(seed, 0).parts.into_iter();
-            let parts = parts.filter(|it| matches!(it.input, Input::One | Input::Subset));
+            let parts =
+                parts.filter(|it| matches!(it.input, ResponseKind::One | ResponseKind::Subset));
             let options = parts.map(|part| {
                 let is_right = |option: &String| part.answer.split(", ").any(|it| it == option);
                 part.options.iter().map(|it| (it.clone(), is_right(it))).collect()
@@ -165,7 +166,7 @@ fn no_cue_solves_practice_problems() {
         };
         let problems: Vec<_> = (0..PROBLEMS).map(parts).collect();
         // The order of two clocks is one of three.
-        let most = if *kind == Kind::Clocks { 45 } else { 15 };
+        let most = if *kind == ProblemKind::Clocks { 45 } else { 15 };
         for (name, cue) in CUES {
             let solved = problems.iter().filter(|it| it.iter().all(|it| is_solved_by(it, cue)));
             let solved = solved.count();

@@ -1,12 +1,12 @@
 //! Practice sets and lesson files of earlier commits. Gradebooks and printed keys refer to them.
 
 use dynamo_core::{Versioning, wire};
-use dynamo_lessons::practice::{Problem, Set};
-use dynamo_lessons::{Act, Lesson, Step, Tab, ViewOption};
+use dynamo_lessons::practice::{PracticeProblem, PracticeSet};
+use dynamo_lessons::{Act, Lesson, LessonStep, Tab, ViewOption};
 use dynamo_samples::{sample, samples};
 use dynamo_sim::{Moment, Run, Script, Setup};
 
-fn key(problem: &Problem) -> String {
+fn key(problem: &PracticeProblem) -> String {
     let parts = problem.parts.iter();
     parts.map(|it| format!("{} => {}\n", it.options.join(" | "), it.answer)).collect()
 }
@@ -23,7 +23,7 @@ fn a_seed_keeps_its_problems_and_their_keys() {
     for sample in samples("practice/*.txt") {
         let seed = sample.name().trim_start_matches("seed-").parse().expect("a seed");
         let mut sections = sample.text.split("========\n");
-        let set: Set = sections.next().expect("a set").parse().expect("a set");
+        let set: PracticeSet = sections.next().expect("a set").parse().expect("a set");
         assert_eq!(set.entries().count(), sections.clone().count());
         for ((kind, index), section) in set.entries().zip(sections) {
             let parts: Vec<&str> = section.split("\n--------\n").collect();
@@ -37,7 +37,7 @@ fn a_seed_keeps_its_problems_and_their_keys() {
 }
 
 /// A hash of all that may not be reworded: a problem's data, script, options and answers.
-fn fingerprint(problem: &Problem) -> String {
+fn fingerprint(problem: &PracticeProblem) -> String {
     let data = Vec::from_iter(data(&problem.statement)).join(" ");
     wire::hash(&format!("{data}\n{}\n{}", problem.script, key(problem))).to_string()
 }
@@ -49,7 +49,7 @@ fn fingerprint(problem: &Problem) -> String {
 fn two_hundred_seeds_keep_their_problems_and_answers() {
     for sample in samples("practice-hashes.txt") {
         let (set, seeds) = sample.text.split_once('\n').expect("a set and its seeds");
-        let set: Set = set.parse().expect("a set");
+        let set: PracticeSet = set.parse().expect("a set");
         assert_eq!(seeds.lines().count(), 200);
         for line in seeds.lines() {
             let mut words = line.split(' ');
@@ -147,7 +147,7 @@ fn requirements_accept_and_reject_the_same_attempts() {
 
 /// The kind of each step, as in `lesson-steps.txt`.
 fn outline(lesson: &Lesson) -> String {
-    let kind = |step: &Step| match step.act {
+    let kind = |step: &LessonStep| match step.act {
         Act::Goal(_) => "goal",
         _ if !step.prediction.is_empty() => "prediction",
         _ => "text",

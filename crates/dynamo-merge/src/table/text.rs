@@ -8,7 +8,7 @@ use super::{Entries, Path, Reading, Shape, Table, cells};
 use crate::json::{Entry, Notation};
 use crate::plain;
 use crate::plain::{FIELDS, ITEMS};
-use crate::row::{Doubt, Heading, Kind};
+use crate::row::{Doubt, Heading, RowKind};
 use crate::separators::{Field, Style, lines};
 
 /// If so many fields do not tell a line of a table from the others, it is matched as a whole.
@@ -96,12 +96,12 @@ impl Table {
     pub(super) fn line(&mut self, texts: &[Option<&str>], path: &Path, is_missing: bool) -> Shape {
         if let Ok(line) = texts.iter().flatten().all_equal_value() {
             let path = Path { label: line.to_string(), name: line.to_string(), ..path.clone() };
-            self.row(Kind::Item, &path, cells(texts, |_| String::new()));
+            self.row(RowKind::Item, &path, cells(texts, |_| String::new()));
             return Shape::Cells;
         }
         // A removal contradicts a change of any field, so the line is chosen as a whole.
         if is_missing {
-            self.row(Kind::Field, path, cells(texts, str::to_owned));
+            self.row(RowKind::Field, path, cells(texts, str::to_owned));
             return Shape::Cells;
         }
         let Path { label, name, depth, within, .. } = path.clone();

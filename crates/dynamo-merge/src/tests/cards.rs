@@ -8,7 +8,7 @@ const PROFILE: &str = "{'user':'kai','city':'Oslo','likes':7,'items':['milk','te
     | {'user':'kai','city':'Oslo','likes':8,'items':['milk'],'tags':[]}";
 
 /// A line across all cards, with what can be chosen in brackets, and then its warnings.
-fn printed(line: &Line) -> String {
+fn printed(line: &CardLine) -> String {
     let phrase = |phrase: &Option<Phrase>| {
         let Phrase { before, value, after, note, .. } = phrase.clone().unwrap_or_default();
         let value = if line.is_choice { format!("[{value}]") } else { value };

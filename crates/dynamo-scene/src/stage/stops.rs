@@ -4,7 +4,7 @@ use dynamo_analysis::condition::copies;
 use dynamo_analysis::network;
 use dynamo_analysis::overview::Overview;
 use dynamo_analysis::pick::Pick;
-use dynamo_analysis::replicas::Status;
+use dynamo_analysis::replicas::ReplicaStatus;
 use dynamo_core::{ClientId, NodeId};
 use dynamo_explain::phrases;
 use dynamo_explain::phrases::{Names, WAITING, machines, members};
@@ -166,8 +166,8 @@ fn state(scene: &Scene<'_>, board: &Board, node: NodeId, view: &NodeView) -> Str
     if !believers.is_empty() {
         parts.push(format!("suspected by {}", scene.names(&believers)));
     }
-    if scene.status(node) == Some(Status::Stale) {
-        parts.push(Status::Stale.word().into());
+    if scene.status(node) == Some(ReplicaStatus::Stale) {
+        parts.push(ReplicaStatus::Stale.word().into());
     }
     let quorum = board.quorum.as_ref().filter(|it| it.at == node.into());
     parts.extend(quorum.map(|it| it.words()));

@@ -1,6 +1,6 @@
 //! The timer on which the next event depends: on the unanswered message, or at the hint.
 
-use dynamo_analysis::wait::Wait;
+use dynamo_analysis::wait::TimerWait;
 use dynamo_core::{Endpoint, NodeId, Timer};
 use dynamo_sim::hold;
 
@@ -33,7 +33,7 @@ impl Label {
 }
 
 pub(super) fn paint(scene: &Scene<'_>, room: &mut Room<'_>, items: &mut Vec<Item>) {
-    let is_shown = |wait: &&Wait| scene.focus == Some(&wait.key) && scene.sees_into(wait.node);
+    let is_shown = |wait: &&TimerWait| scene.focus == Some(&wait.key) && scene.sees_into(wait.node);
     if let Some(wait) = scene.wait.filter(is_shown) {
         paint_dials(scene, wait, room, items);
     }
@@ -42,7 +42,7 @@ pub(super) fn paint(scene: &Scene<'_>, room: &mut Room<'_>, items: &mut Vec<Item
 /// Draws a dial for each node that is waited for.
 pub(super) fn paint_dials(
     scene: &Scene<'_>,
-    wait: &Wait,
+    wait: &TimerWait,
     room: &mut Room<'_>,
     items: &mut Vec<Item>,
 ) {
@@ -64,7 +64,7 @@ pub(super) fn paint_dials(
 }
 
 /// From the longest to none. Little may be left of a hint's timer, so that also counts down.
-fn labels(scene: &Scene<'_>, wait: &Wait) -> Vec<Label> {
+fn labels(scene: &Scene<'_>, wait: &TimerWait) -> Vec<Label> {
     let name = match wait.timer {
         Timer::HintScan => "scan",
         Timer::Probe(_) => "probe",
@@ -80,7 +80,7 @@ fn labels(scene: &Scene<'_>, wait: &Wait) -> Vec<Label> {
 fn place<'a>(
     scene: &Scene<'_>,
     room: &Room<'_>,
-    wait: &Wait,
+    wait: &TimerWait,
     peer: NodeId,
     labels: &'a [Label],
 ) -> Option<(&'a Label, Area)> {

@@ -1,7 +1,7 @@
 //! A practice set in a URL: `#practice=clocks:2,quorum:1`, with `&seed=7` for fixed problems.
 
 use dynamo_core::wire;
-use dynamo_lessons::practice::Set;
+use dynamo_lessons::practice::PracticeSet;
 use percent_encoding::percent_decode_str;
 
 use crate::course::study::Study;
@@ -9,7 +9,7 @@ use crate::course::task::Practice;
 use crate::document::route::part;
 
 /// New problems, which are replaced by the student's own once a host says who that is.
-pub fn fresh(set: Set, seed: u32, salt: u32) -> Study {
+pub fn fresh(set: PracticeSet, seed: u32, salt: u32) -> Study {
     Study::of_practice(Practice::new(set, seed, Some(salt)))
 }
 

@@ -198,7 +198,7 @@ pub fn setup(
 
 /// A request keeps its number while it keeps its client, or else gets one that no branch uses.
 pub(crate) fn numbered(
-    tree: &dynamo_sim::history::Tree,
+    tree: &dynamo_sim::history::BranchTree,
     command: &Command,
     old: &Command,
 ) -> Command {

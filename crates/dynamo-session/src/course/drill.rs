@@ -2,7 +2,7 @@
 //! and the lesson to reread after mistakes.
 
 use dynamo_lessons::Entry;
-use dynamo_lessons::practice::{Kind, Set};
+use dynamo_lessons::practice::{PracticeSet, ProblemKind};
 
 use super::progress::lessons;
 use super::results::Results;
@@ -13,20 +13,21 @@ use super::task::Practice;
 const PROBLEMS: u8 = 2;
 
 /// Each kind follows the lessons that complete what its problems need.
-fn kind(lesson: &str) -> Option<Kind> {
+fn kind(lesson: &str) -> Option<ProblemKind> {
     Some(match lesson {
-        "strong-and-weak-machines" => Kind::PreferenceList,
-        "what-a-vector-clock-knows" => Kind::Clocks,
-        "one-coordinator-two-clients" => Kind::History,
-        "a-node-joins" | "a-node-leaves" => Kind::Membership,
-        "r-plus-w-and-still-stale" => Kind::Quorum,
+        "strong-and-weak-machines" => ProblemKind::PreferenceList,
+        "what-a-vector-clock-knows" => ProblemKind::Clocks,
+        "one-coordinator-two-clients" => ProblemKind::History,
+        "a-node-joins" | "a-node-leaves" => ProblemKind::Membership,
+        "r-plus-w-and-still-stale" => ProblemKind::Quorum,
         _ => return None,
     })
 }
 
 /// The drill for these lessons, if any of them has problems.
-pub fn of(lessons: &[&str]) -> Option<Set> {
-    let empty = Kind::ALL.iter().fold(Set::default(), |set, kind| set.with(*kind, 0));
+pub fn of(lessons: &[&str]) -> Option<PracticeSet> {
+    let empty =
+        ProblemKind::ALL.iter().fold(PracticeSet::default(), |set, kind| set.with(*kind, 0));
     let kinds = lessons.iter().filter_map(|lesson| kind(lesson));
     Some(kinds.fold(empty, |set, kind| set.with(kind, PROBLEMS))).filter(|set| *set != empty)
 }
@@ -35,7 +36,7 @@ pub fn of(lessons: &[&str]) -> Option<Set> {
 /// `stored` has the ID and the results of each lesson, the latest first. With `wanted`, only that
 /// set counts.
 pub(crate) fn unfinished<'a>(
-    wanted: Option<Set>,
+    wanted: Option<PracticeSet>,
     stored: impl IntoIterator<Item = (&'a str, &'a str)>,
 ) -> Option<(Study, usize)> {
     let (set, seed, json) = stored.into_iter().find_map(|(id, json)| {
@@ -57,7 +58,7 @@ pub fn lesson_to_review(practice: &Practice, results: &Results) -> Option<Entry>
             missed.push(*kind);
         }
     }
-    let mistakes = |kind: &Kind| missed.iter().filter(|other| *other == kind).count();
+    let mistakes = |kind: &ProblemKind| missed.iter().filter(|other| *other == kind).count();
     // Of equals, `max_by_key` takes the last.
     let worst = missed.iter().copied().rev().max_by_key(mistakes)?;
     lessons().into_iter().find(|entry| kind(&entry.name) == Some(worst))

@@ -1,6 +1,6 @@
 //! The timing of an exercise: when a command can count, and where an attempt or the solution ends.
 
-use dynamo_lessons::{Act, Goal, Step};
+use dynamo_lessons::{Act, Goal, LessonStep};
 use dynamo_sim::{Command, Moment, Script};
 
 use super::study::Study;
@@ -9,7 +9,7 @@ use crate::trace::stops;
 
 /// A step of a lesson that has a goal.
 pub(crate) struct Exercise<'a> {
-    step: &'a Step,
+    step: &'a LessonStep,
     /// What the student has to achieve.
     pub goal: &'a Goal,
     /// Where the student takes over.

@@ -7,7 +7,7 @@ use dynamo_sim::Moment;
 
 use super::results::Results;
 use super::study::Study;
-use super::task::Task;
+use super::task::GradedTask;
 use crate::trace::shared::SharedRun;
 
 /// The results of each lesson, by its ID. A copy is cheap.
@@ -27,8 +27,11 @@ impl Gradebook {
 
     /// Whether the open step or review question is graded, and has no result yet.
     pub(crate) fn is_task_open(&self, study: &Study) -> bool {
-        let number =
-            if study.is_at_review() { Task::of_question(study.question) } else { study.step + 1 };
+        let number = if study.is_at_review() {
+            GradedTask::of_question(study.question)
+        } else {
+            study.step + 1
+        };
         study.tasks.iter().any(|it| it.number == number) && !self.of(study).is_graded(number)
     }
 

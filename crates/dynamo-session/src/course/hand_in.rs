@@ -1,15 +1,15 @@
 //! The text that a student gives to a teacher, if no learning platform records the score.
 
 use dynamo_core::{RequestId, wire};
-use dynamo_lessons::practice::Problem;
-use dynamo_lessons::{Block, Question, plain};
+use dynamo_lessons::practice::PracticeProblem;
+use dynamo_lessons::{Block, ReviewQuestion, plain};
 use dynamo_sim::{Command, english};
 use itertools::Itertools;
 
 use super::moves::Moves;
 use super::results::Results;
 use super::study::Study;
-use super::task::{Practice, SEPARATOR, Task, TaskKind, letters, selected};
+use super::task::{GradedKind, GradedTask, Practice, SEPARATOR, letters, selected};
 
 const SELF_REPORTED: &str =
     "This result is self-reported: the student's browser wrote it, and it can be edited.";
@@ -96,16 +96,16 @@ impl HandIn<'_> {
         format!("{percent}% ({points})")
     }
 
-    fn points(&self, task: &Task) -> f64 {
+    fn points(&self, task: &GradedTask) -> f64 {
         let is_right = self.results.right.contains(&task.number);
         if is_right { self.results.worth(task.number) } else { 0.0 }
     }
 
-    fn task(&self, task: &Task) -> Vec<String> {
+    fn task(&self, task: &GradedTask) -> Vec<String> {
         let mut lines = vec![self.heading(task)];
         if !self.results.is_graded(task.number) {
             lines.push("Not answered".into());
-        } else if task.kind == TaskKind::Exercise {
+        } else if task.kind == GradedKind::Exercise {
             lines.extend(self.exercise(task));
         } else {
             lines.extend(self.answer(task));
@@ -114,11 +114,11 @@ impl HandIn<'_> {
         lines
     }
 
-    fn heading(&self, task: &Task) -> String {
+    fn heading(&self, task: &GradedTask) -> String {
         match task.kind {
-            TaskKind::Problem => format!("Problem {}", task.title),
+            GradedKind::Problem => format!("Problem {}", task.title),
             // The task's own title may be "Exercise 1", where the step has "Your turn: Crash n3."
-            TaskKind::Exercise => {
+            GradedKind::Exercise => {
                 let title = &self.study.lesson.steps[task.step_index()].title;
                 let title = title.strip_prefix("Your turn: ").unwrap_or(title);
                 if title.starts_with("Exercise") {
@@ -127,15 +127,15 @@ impl HandIn<'_> {
                     format!("Exercise: {title}")
                 }
             }
-            TaskKind::Question => format!("{}: {}", task.title, prompt(self.question(task))),
+            GradedKind::Question => format!("{}: {}", task.title, prompt(self.question(task))),
         }
     }
 
-    fn question(&self, task: &Task) -> &Question {
+    fn question(&self, task: &GradedTask) -> &ReviewQuestion {
         &self.study.lesson.questions[task.question_index()]
     }
 
-    fn answer(&self, task: &Task) -> Vec<String> {
+    fn answer(&self, task: &GradedTask) -> Vec<String> {
         let Some(response) = self.results.responses.get(&task.number) else {
             return vec!["Answer not recorded".into()];
         };
@@ -149,7 +149,7 @@ impl HandIn<'_> {
         }
     }
 
-    fn exercise(&self, task: &Task) -> Vec<String> {
+    fn exercise(&self, task: &GradedTask) -> Vec<String> {
         let is_solved = self.results.right.contains(&task.number);
         let outcome = if is_solved { "Solved" } else { "Solution shown" };
         let outcome = match self.results.hints.get(&task.number).copied().unwrap_or(0) {
@@ -191,7 +191,7 @@ fn request_of(command: &str) -> Option<RequestId> {
 }
 
 /// The paragraphs of a question, as one line.
-fn prompt(question: &Question) -> String {
+fn prompt(question: &ReviewQuestion) -> String {
     let paragraph = |block: &Block| match block {
         Block::Paragraph(text) => Some(plain(text)),
         _ => None,
@@ -199,13 +199,13 @@ fn prompt(question: &Question) -> String {
     question.prompt.iter().filter_map(paragraph).join(" ")
 }
 
-fn chosen_options(question: &Question, response: &str) -> Vec<String> {
+fn chosen_options(question: &ReviewQuestion, response: &str) -> Vec<String> {
     let options = &question.options;
     let line = |index| format!("Answer: ({}) {}", letters(&[index]), plain(&options[index].text));
     selected(response, options.len()).into_iter().map(line).collect()
 }
 
-fn answered_parts(problem: &Problem, response: &str) -> Vec<String> {
+fn answered_parts(problem: &PracticeProblem, response: &str) -> Vec<String> {
     let answers = problem.parts.iter().zip(response.split(SEPARATOR));
     answers
         .map(|(part, answer)| format!("{}: {answer}", part.label.trim_end_matches(':')))

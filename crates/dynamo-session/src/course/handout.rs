@@ -1,6 +1,6 @@
 //! Divides a printed lesson between the pages for students and the key.
 
-use dynamo_lessons::{Act, Step};
+use dynamo_lessons::{Act, LessonStep};
 
 use super::slide::{Slide, kind};
 use super::study::Study;
@@ -70,7 +70,7 @@ impl Handout {
     }
 }
 
-fn asks(step: &Step) -> bool {
+fn asks(step: &LessonStep) -> bool {
     kind(step).is_some()
 }
 

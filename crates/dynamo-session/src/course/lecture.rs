@@ -9,7 +9,7 @@ use super::gradebook::Gradebook;
 use super::paging::Phase;
 use super::slide::Slide;
 use super::study::Study;
-use super::task::{Task, TaskKind};
+use super::task::{GradedKind, GradedTask};
 use crate::trace::order::{self, Way};
 use crate::trace::shared::SharedRun;
 use crate::trace::stops;
@@ -110,7 +110,7 @@ impl Deck<'_> {
 
     /// The tasks that "Show answers" would close. An embed does not offer that, because its score
     /// may go to a gradebook.
-    pub fn tasks_to_give_up(&self) -> Vec<&Task> {
+    pub fn tasks_to_give_up(&self) -> Vec<&GradedTask> {
         if self.presenter != Presenter::Guest {
             return Vec::new();
         }
@@ -161,8 +161,9 @@ impl Deck<'_> {
             return None;
         }
         let results = self.grades.of(self.study);
-        let mut exercises = self.study.tasks.iter().filter(|task| task.kind == TaskKind::Exercise);
-        exercises.find(|task| !results.is_graded(task.number)).map(Task::step_index)
+        let mut exercises =
+            self.study.tasks.iter().filter(|task| task.kind == GradedKind::Exercise);
+        exercises.find(|task| !results.is_graded(task.number)).map(GradedTask::step_index)
     }
 
     /// Whether the slide has a run or an answer that has not been seen to its end.

@@ -1,7 +1,7 @@
 //! Keeps the notes of automatic steps through edits. Such a note only says which command its step
 //! follows, so it could pass to a similar step, or be left without one.
 
-use dynamo_explain::steps::Step;
+use dynamo_explain::steps::RunStep;
 use dynamo_explain::steps::notes::{Note, Target, anchors};
 use dynamo_sim::Script;
 
@@ -15,7 +15,7 @@ pub struct LooseNote {
     note: Note,
 }
 
-fn automatic(run: &SharedRun) -> impl Iterator<Item = &Step> {
+fn automatic(run: &SharedRun) -> impl Iterator<Item = &RunStep> {
     run.index().steps.all().iter().filter(|it| it.commands.is_empty())
 }
 
@@ -71,7 +71,7 @@ impl LooseNote {
 /// The notes of a run's automatic steps, while its lines are being rearranged.
 pub(crate) struct Lifted<'a> {
     old: &'a SharedRun,
-    notes: Vec<(Option<&'a Step>, LooseNote)>,
+    notes: Vec<(Option<&'a RunStep>, LooseNote)>,
 }
 
 /// The comment that travels with a line in place of the note with this index.
@@ -80,7 +80,7 @@ fn mark(index: usize) -> String {
 }
 
 /// The automatic steps of a run that do what this one does.
-fn similar<'a>(run: &'a SharedRun, step: &Step) -> Vec<&'a Step> {
+fn similar<'a>(run: &'a SharedRun, step: &RunStep) -> Vec<&'a RunStep> {
     automatic(run).filter(|it| (it.kind, &it.nodes) == (step.kind, &step.nodes)).collect()
 }
 
@@ -118,9 +118,9 @@ impl<'a> Lifted<'a> {
             let line = script.lines.iter().position(|it| it.comments.contains(&mark));
             line.into_iter().for_each(|it| script.lines[it].comments.retain(|it| *it != mark));
             let is_free =
-                |it: &&Step| !taken.contains(&it.id) && anchors(&run, all, it).next().is_some();
-            let is_marked = |it: &&Step| anchors(&run, all, it).next() == line.zip(Some(target));
-            let is_new = |step: &&Step| {
+                |it: &&RunStep| !taken.contains(&it.id) && anchors(&run, all, it).next().is_some();
+            let is_marked = |it: &&RunStep| anchors(&run, all, it).next() == line.zip(Some(target));
+            let is_new = |step: &&RunStep| {
                 Some(step.kind) == target.map(|it| it.0)
                     && similar(new, step).len() > similar(self.old, step).len()
             };
@@ -154,7 +154,7 @@ impl<'a> Lifted<'a> {
 }
 
 /// The notice about steps that had a text and no longer happen, if there are any.
-fn missing_notice(steps: &[&Step]) -> Option<String> {
+fn missing_notice(steps: &[&RunStep]) -> Option<String> {
     match steps {
         [] => None,
         [step] => Some(format!("“{}” no longer happens. Its text is kept.", step.label)),

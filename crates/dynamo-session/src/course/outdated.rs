@@ -1,7 +1,7 @@
 //! Lessons that were written for the earlier forwarding rule. Students can still take them, and
 //! their authors are told what to revise.
 
-use dynamo_lessons::{Act, End, Lesson, Problem, Step};
+use dynamo_lessons::{Act, End, Lesson, LessonStep, Problem};
 use dynamo_sim::{Moment, Run, Time, english};
 
 use crate::trace::shared::SharedRun;
@@ -18,7 +18,7 @@ pub(crate) fn obstacle(lesson: &Lesson) -> Option<Problem> {
     dynamo_lessons::obstacles(&rest).into_iter().next()
 }
 
-fn awaits_event(step: &Step) -> bool {
+fn awaits_event(step: &LessonStep) -> bool {
     matches!(step.act, Act::Until(End::Event(_)))
 }
 

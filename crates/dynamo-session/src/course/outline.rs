@@ -18,7 +18,7 @@ use crate::selection::look::Look;
 use crate::trace::shared::SharedRun;
 use crate::trace::stops;
 use graded::GradedQuestion;
-pub use question::{Choice, Question, Role};
+pub use question::{Choice, StepQuestion, StepRole};
 
 /// The steps of a run.
 #[derive(Clone, Debug, PartialEq)]
@@ -37,7 +37,7 @@ pub struct Item {
     /// Its mode and view.
     pub look: Look,
     /// What students do with it.
-    pub question: Question,
+    pub question: StepQuestion,
     /// The moment of its first command. An automatic step has none.
     start: Option<Moment>,
     /// The moment of its still picture.
@@ -57,7 +57,7 @@ impl Outline {
                     Trigger::At(moment) => Some(moment),
                     Trigger::When(_) => None,
                 });
-            let (question, stop) = (Question::read(&note.question), stops::step(shared, step));
+            let (question, stop) = (StepQuestion::read(&note.question), stops::step(shared, step));
             Item { caption: note.text, look, question, start, stop }
         });
         Outline { items: items.collect(), graded: graded::read(run.script()) }
@@ -88,13 +88,13 @@ impl Outline {
         for (new, old) in self.items.iter_mut().zip(&old.items) {
             let (new, old) = (&mut new.question, old.question.clone());
             let roles = [new.role, old.role];
-            if roles == [Role::Watch; 2] {
+            if roles == [StepRole::Watch; 2] {
                 new.prompt = old.prompt;
             }
-            if !roles.contains(&Role::Predict) {
+            if !roles.contains(&StepRole::Predict) {
                 new.options = old.options;
             }
-            if !roles.contains(&Role::Exercise) {
+            if !roles.contains(&StepRole::Exercise) {
                 new.hint = old.hint;
             }
         }
@@ -102,13 +102,13 @@ impl Outline {
 
     /// Whether it asks students anything, which makes the run a lesson.
     pub fn has_questions(&self) -> bool {
-        !self.graded.is_empty() || self.items.iter().any(|it| it.question.role != Role::Watch)
+        !self.graded.is_empty() || self.items.iter().any(|it| it.question.role != StepRole::Watch)
     }
 
     /// The steps with which the solution of an exercise can begin: those with a command, back to
     /// the previous question.
     pub fn beginnings(&self, exercise: usize) -> Vec<usize> {
-        let is_question = |it: &Item| it.question.role != Role::Watch;
+        let is_question = |it: &Item| it.question.role != StepRole::Watch;
         let floor = self.items[..exercise].iter().rposition(is_question).map_or(0, |it| it + 1);
         // Students cannot begin while an earlier step is still playing.
         let can_begin = |first: &usize| {
@@ -135,9 +135,10 @@ impl Outline {
 
     /// The exercise whose solution includes a step.
     pub fn exercise_of(&self, step: usize) -> Option<usize> {
-        let next = (step..self.items.len()).find(|it| self.items[*it].question.role != Role::Watch);
+        let next =
+            (step..self.items.len()).find(|it| self.items[*it].question.role != StepRole::Watch);
         next.filter(|it| {
-            self.items[*it].question.role == Role::Exercise && self.beginning(*it) <= step
+            self.items[*it].question.role == StepRole::Exercise && self.beginning(*it) <= step
         })
     }
 

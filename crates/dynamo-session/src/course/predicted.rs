@@ -4,12 +4,12 @@
 use dynamo_core::{Sibling, wire};
 use dynamo_explain::steps::naming::{Naming, Style};
 use dynamo_explain::steps::outcome::Report;
-use dynamo_explain::steps::{Kind, Step};
+use dynamo_explain::steps::{RunStep, StepKind};
 use dynamo_sim::script::{Cut, FaultKind, MessageFault};
 use dynamo_sim::trace::{Access, Ended};
 use dynamo_sim::{Command, View, hold};
 
-use super::outline::{Outline, Role};
+use super::outline::{Outline, StepRole};
 use crate::selection::look::Look;
 use crate::trace::shared::SharedRun;
 use crate::trace::stops;
@@ -55,7 +55,7 @@ impl Predicted {
         bare.set_labels(&Default::default());
         for (index, item) in Outline::of(run, Look::default()).items.into_iter().enumerate() {
             let (step, prompt) = (&run.index().steps.all()[index], item.question.prompt);
-            if item.question.role == Role::Predict && !prompt.is_empty() {
+            if item.question.role == StepRole::Predict && !prompt.is_empty() {
                 let view = bare.get().view_at(stops::step(run, step));
                 let caption = bare.caption(&view, Some(step.record));
                 let caption = caption.map_or_else(|| step.label.clone(), |caption| caption.text);
@@ -88,7 +88,7 @@ impl Predicted {
 }
 
 /// The result of a step, in no words that can change. Its hash is stored, and so is a step's label.
-fn facts(run: &SharedRun, step: &Step, view: &View) -> String {
+fn facts(run: &SharedRun, step: &RunStep, view: &View) -> String {
     let (played, audit) = (run.get(), run.audit());
     let value = |sibling: &Sibling| sibling.text().map_or("-".into(), |text| format!("={text}"));
     let mut facts = vec![step.label.clone(), step.failures.to_string()];
@@ -139,7 +139,7 @@ fn has_reworded_fault(run: &SharedRun) -> bool {
 /// Whether version 0.2.2 certainly had the same caption. It worded conflicts, tombstones, failed
 /// requests and repairs, slow nodes, one-way links, messages that arrived after a delay and
 /// membership changes differently.
-fn keeps_wording(run: &SharedRun, step: &Step, view: &View) -> bool {
+fn keeps_wording(run: &SharedRun, step: &RunStep, view: &View) -> bool {
     let has_delete = view
         .requests
         .values()
@@ -147,10 +147,10 @@ fn keeps_wording(run: &SharedRun, step: &Step, view: &View) -> bool {
     match step.kind {
         _ if step.failures > 0 || has_reworded_fault(run) => false,
         _ if has_delayed_arrival(run) => false,
-        Kind::Request | Kind::Hint => {
+        StepKind::Request | StepKind::Hint => {
             !has_delete && step.requests.iter().all(|id| run.audit().concurrent(*id).is_empty())
         }
-        Kind::Handoff => run.get().trace().message(step.record).is_none(),
+        StepKind::Handoff => run.get().trace().message(step.record).is_none(),
         _ => false,
     }
 }

@@ -8,7 +8,7 @@ use dynamo_lessons::Act;
 use serde::{Deserialize, Serialize};
 
 use crate::course::study::Study;
-use crate::course::task::{Practice, TaskKind};
+use crate::course::task::{GradedKind, Practice};
 use replaced::{Replaced, TaskList};
 
 /// The share of an exercise's point that a hint costs. A solved exercise keeps at least as much.
@@ -160,7 +160,7 @@ impl Results {
 
     /// The index of the first step whose task keeps the lesson from being complete.
     pub fn open_step(&self, study: &Study) -> Option<usize> {
-        let mut steps = study.tasks.iter().filter(|task| task.kind != TaskKind::Question);
+        let mut steps = study.tasks.iter().filter(|task| task.kind != GradedKind::Question);
         let open = steps.find(|task| !self.is_graded(task.number))?;
         (!self.is_complete(study)).then_some(open.number - 1)
     }

@@ -1,7 +1,7 @@
 //! What a class sees of a step or a review question, on a projector or on paper.
 
 use dynamo_lessons::results::describe;
-use dynamo_lessons::{Act, Answer, Block, Inline, Step};
+use dynamo_lessons::{Act, Answer, Block, Inline, LessonStep};
 use dynamo_sim::script::{ContextChoice, OperationKind};
 use dynamo_sim::{Command, Moment, Setup};
 
@@ -100,7 +100,7 @@ impl Slide {
 }
 
 /// What a step asks for, if anything.
-pub(crate) fn kind(step: &Step) -> Option<&'static str> {
+pub(crate) fn kind(step: &LessonStep) -> Option<&'static str> {
     match step.act {
         Act::Goal(_) => Some("Exercise"),
         _ => (!step.prediction.is_empty()).then_some("Question"),

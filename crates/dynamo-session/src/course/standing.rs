@@ -2,7 +2,7 @@
 //! is the share of all points.
 
 use super::results::Results;
-use super::task::Task;
+use super::task::GradedTask;
 
 /// Where a student stands in a lesson or a practice set.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -15,7 +15,7 @@ pub struct Standing {
 
 impl Standing {
     /// The standing after these results. It is never below a score of an earlier visit.
-    pub fn of(tasks: &[Task], results: &Results) -> Self {
+    pub fn of(tasks: &[GradedTask], results: &Results) -> Self {
         let graded = || tasks.iter().filter(|task| results.is_graded(task.number));
         let earned: f64 = graded().map(|task| results.worth(task.number)).sum();
         let asked = graded().count();
@@ -25,7 +25,7 @@ impl Standing {
     }
 
     /// The same for stored results, without simulating the lesson.
-    pub fn of_stored(tasks: &[Task], json: &str) -> Self {
+    pub fn of_stored(tasks: &[GradedTask], json: &str) -> Self {
         Standing::of(tasks, &serde_json::from_str(json).unwrap_or_default())
     }
 

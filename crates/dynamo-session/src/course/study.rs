@@ -5,8 +5,8 @@ mod preview;
 use std::rc::Rc;
 
 use dynamo_core::{Key, wire};
-use dynamo_lessons::practice::Problem;
-use dynamo_lessons::{Act, Block, Event, Inline, Lesson, Step, Target, plain};
+use dynamo_lessons::practice::PracticeProblem;
+use dynamo_lessons::{Act, Block, Event, Inline, Lesson, LessonStep, Target, plain};
 use dynamo_sim::history::Place;
 use dynamo_sim::script::Line;
 use dynamo_sim::trace::EventId;
@@ -14,7 +14,7 @@ use dynamo_sim::{Command, Moment, Script, Setup, Time, english};
 
 use crate::course::pages::Pages;
 use crate::course::prose::prose;
-use crate::course::task::{Practice, Task, TaskKind};
+use crate::course::task::{GradedKind, GradedTask, Practice};
 use crate::trace::order::last_key;
 use crate::trace::shared::SharedRun;
 use crate::trace::stops;
@@ -33,7 +33,7 @@ pub struct Study {
     /// The problems, if the lesson is a practice set.
     pub practice: Option<Rc<Practice>>,
     /// What is graded.
-    pub tasks: Rc<[Task]>,
+    pub tasks: Rc<[GradedTask]>,
     /// Which steps share a page.
     pub pages: Pages,
     /// For each step, the moment at which it is over and the event that it waits for.
@@ -55,7 +55,7 @@ pub struct Study {
     /// The steps whose text is the run's own caption.
     captioned: Rc<[usize]>,
     /// The graded task at which a platform's preview has cut the lesson off.
-    pub preview_end: Option<TaskKind>,
+    pub preview_end: Option<GradedKind>,
 }
 
 /// What the reader does in a lesson.
@@ -130,7 +130,7 @@ impl Study {
         Study {
             id: name.clone().unwrap_or_else(|| format!("term={}", lesson.title)).into(),
             name,
-            tasks: Task::of_lesson(&lesson).into(),
+            tasks: GradedTask::of_lesson(&lesson).into(),
             pages: Pages::new(vec![false; lesson.steps.len()], !lesson.questions.is_empty()),
             lesson: Rc::new(lesson),
             text: None,
@@ -152,7 +152,7 @@ impl Study {
     pub fn custom(text: &str, mut lesson: Lesson) -> Self {
         let Captioned { steps: captioned, generated } = add_captions(&mut lesson);
         let pages = pages(&lesson, &generated);
-        let tasks = Task::of_lesson(&lesson).into();
+        let tasks = GradedTask::of_lesson(&lesson).into();
         lesson.steps.iter_mut().for_each(improve_heading);
         let id = format!("md={}", wire::hash(text).0).into();
         let captioned = captioned.into();
@@ -162,7 +162,7 @@ impl Study {
     /// A practice set, as a lesson about an empty cluster with one step for each problem.
     pub fn of_practice(practice: Practice) -> Self {
         const TITLE: &str = "Practice problems";
-        let step = |title: &str| Step {
+        let step = |title: &str| LessonStep {
             line: 1,
             title: title.into(),
             text: Vec::new(),
@@ -199,7 +199,7 @@ impl Study {
     }
 
     /// The step's problem, in a practice set.
-    pub fn problem(&self) -> Option<&Problem> {
+    pub fn problem(&self) -> Option<&PracticeProblem> {
         Some(&self.practice.as_ref()?.problems.get(self.step)?.1)
     }
 
@@ -250,7 +250,7 @@ impl Study {
         match self.lesson.steps.get(step).map(|step| &step.act) {
             Some(Act::Goal(_)) => self.places[step].0,
             _ => step.checked_sub(1).map_or(Moment::default(), |before| {
-                let stop = self.lesson.steps.get(before).and_then(Step::stop);
+                let stop = self.lesson.steps.get(before).and_then(LessonStep::stop);
                 self.ends(before).max(stop.unwrap_or_default())
             }),
         }
@@ -304,7 +304,7 @@ fn add_captions(lesson: &mut Lesson) -> Captioned {
 }
 
 /// Whether a step has only what the list of steps writes by itself.
-fn is_generated(step: &Step, run: &SharedRun) -> bool {
+fn is_generated(step: &LessonStep, run: &SharedRun) -> bool {
     let label = step.title.strip_prefix("Watch: ");
     let has_label = run.index().steps.all().iter().any(|known| Some(&*known.label) == label);
     has_label && !has_prose(&step.text) && !has_prose(&step.after)
@@ -329,7 +329,7 @@ const LONGEST_HEADING: usize = 90;
 
 /// Replaces a heading that the list of steps has generated. The Markdown keeps it, because results
 /// are stored under its hash.
-fn improve_heading(step: &mut Step) {
+fn improve_heading(step: &mut LessonStep) {
     let Some((word, rest)) = step.title.split_once(' ').filter(|_| step.stop().is_some()) else {
         return;
     };

@@ -2,7 +2,8 @@
 
 use dynamo_lessons::{Entry, syllabus};
 
-use crate::tour::famous::{self, Famous};
+use crate::tour::examples;
+use crate::tour::examples::Example;
 
 /// A section of the article: the ID and the text of its heading.
 pub type Section = (&'static str, &'static str);
@@ -38,7 +39,7 @@ pub struct Topic {
     /// The number of the first of them in the course, from 1.
     pub first_number: usize,
     /// Its examples, except those that repeat a lesson or another example.
-    pub examples: Vec<Famous>,
+    pub examples: Vec<Example>,
 }
 
 /// All topics, in order.
@@ -47,7 +48,7 @@ pub fn topics() -> Vec<Topic> {
     let mut first_number = 1;
     for (chapter, (cover, sections)) in syllabus().into_iter().zip(COVERS_AND_SECTIONS) {
         let dynamo_lessons::Chapter { title, lessons } = chapter;
-        let examples = famous::listed_under(&title);
+        let examples = examples::listed_under(&title);
         let count = lessons.len();
         topics.push(Topic { title, cover, sections, lessons, first_number, examples });
         first_number += count;

@@ -2,12 +2,13 @@
 
 use dynamo_explain::steps::notes::Note;
 use dynamo_sim::Script;
-use dynamo_sim::history::{Saved, Tree};
+use dynamo_sim::history::{BranchTree, Saved};
 
 use crate::course::study::Study;
 use crate::selection::look::Look;
 use crate::tour::chapter::Chapter;
-use crate::tour::famous::{self, Famous, Staging, has_own_title};
+use crate::tour::examples;
+use crate::tour::examples::{Example, Staging, has_own_title};
 
 /// What the open run is part of.
 #[derive(Clone, Debug, PartialEq)]
@@ -15,9 +16,9 @@ pub enum Activity {
     /// Free play with the user's own run.
     Own,
     /// A chapter of the tour, and the example that it has opened.
-    Chapter(Chapter, Option<Famous>),
+    Chapter(Chapter, Option<Example>),
     /// An example.
-    Example(Famous),
+    Example(Example),
     /// A lesson, a practice set or a term of the glossary.
     Lesson(Study),
     /// A lesson's run with all controls. The reader can return to the text.
@@ -32,7 +33,7 @@ impl Activity {
         let script = saved.tree.trunk();
         match Chapter::of(script).filter(|_| saved.bookmark.is_some() && !has_own_title(script)) {
             Some(chapter) => Activity::Chapter(chapter, None),
-            None => famous::of(script).map_or(Activity::Opened, Activity::Example),
+            None => examples::of(script).map_or(Activity::Opened, Activity::Example),
         }
     }
 
@@ -40,8 +41,8 @@ impl Activity {
     /// title to another run, it is written with `##`, and then decides nothing.
     pub(crate) fn mark_title(&self, script: &mut Script) {
         let is_other =
-            |it: Famous| script.title() == Some(it.title()) && self.example() != Some(it);
-        let is_taken = famous::of(script).is_some_and(is_other)
+            |it: Example| script.title() == Some(it.title()) && self.example() != Some(it);
+        let is_taken = examples::of(script).is_some_and(is_other)
             || Chapter::of(script).is_some_and(|it| self.chapter() != Some(it));
         if is_taken && !has_own_title(script) {
             script.about[0].insert(0, '#');
@@ -49,7 +50,7 @@ impl Activity {
     }
 
     /// Whether a run has a title, caption or question that does not come from the playground.
-    pub fn has_own_text(&self, tree: &Tree) -> bool {
+    pub fn has_own_text(&self, tree: &BranchTree) -> bool {
         let given = match (self, self.example()) {
             (_, Some(example)) => example.script().into(),
             (Activity::Chapter(chapter, _), _) => format!("# {}", chapter.title()),
@@ -64,7 +65,7 @@ impl Activity {
         notes
             .chain(&trunk.about)
             .chain(&trunk.closing)
-            .any(|text| given.lines().all(|it| it != text) && !famous::is_former_comment(text))
+            .any(|text| given.lines().all(|it| it != text) && !examples::is_former_comment(text))
     }
 
     /// The open chapter.
@@ -73,7 +74,7 @@ impl Activity {
     }
 
     /// The open example.
-    pub fn example(&self) -> Option<Famous> {
+    pub fn example(&self) -> Option<Example> {
         match self {
             Activity::Example(example) | Activity::Chapter(_, Some(example)) => Some(*example),
             _ => None,

@@ -1,7 +1,7 @@
 //! Keeps an inserted step inside its branch. Students' results are stored under a hash of the
 //! original's text, so not even its times may move.
 
-use dynamo_sim::history::{BranchError, Place, Saved, Tree};
+use dynamo_sim::history::{BranchError, BranchTree, Place, Saved};
 use dynamo_sim::script::Line;
 use dynamo_sim::{Command, Moment, Script};
 
@@ -10,19 +10,23 @@ use crate::trace::order;
 use crate::words;
 
 /// The tree in which one run has the lines of a script. All runs share the end, so that stays.
-fn with_lines(tree: &Tree, place: Place, script: Script) -> Result<(Tree, Place), String> {
+fn with_lines(
+    tree: &BranchTree,
+    place: Place,
+    script: Script,
+) -> Result<(BranchTree, Place), String> {
     let script = Script { lines: script.lines, ..tree.script(place) };
     // Delayed lines are stored twice, which can exceed the limits of a file.
-    let fits = |(tree, shown): &(Tree, Place)| {
+    let fits = |(tree, shown): &(BranchTree, Place)| {
         let saved = Saved { tree: tree.clone(), shown: *shown, bookmark: None, recorded: None };
         saved.to_string().parse::<Saved>().is_ok()
     };
     tree.rewritten(place, script).filter(fits).ok_or_else(|| words::unfit(BranchError::TooManyActs))
 }
 
-/// Like [`Tree::act`], but a branch also grows ahead of its parent's lines that it has only delayed.
+/// Like [`BranchTree::act`], but a branch also grows ahead of its parent's lines that it has only delayed.
 pub(super) fn act(
-    tree: &mut Tree,
+    tree: &mut BranchTree,
     place: Place,
     at: Moment,
     command: Command,
@@ -53,7 +57,7 @@ impl Document {
         if others.all(|(place, _)| self.tree.script(place) == old.tree.script(place)) {
             return Ok(());
         }
-        let (mut tree, mut place) = (Tree::clone(&old.tree), old.place);
+        let (mut tree, mut place) = (BranchTree::clone(&old.tree), old.place);
         let added = self.tree.branches().get(tree.branches().len());
         if let Some((at, command)) = added.and_then(|branch| order::timed(branch.lines.first()?)) {
             place = tree.fork(place, at, command).map_err(words::unfit)?;

@@ -1,7 +1,7 @@
 //! The second run of a comparison: another branch, or the same one under another setting.
 
 use dynamo_lab::health::variant::Variant;
-use dynamo_sim::history::{Place, Tree};
+use dynamo_sim::history::{BranchTree, Place};
 use dynamo_sim::{Command, Moment};
 
 use crate::trace::shared::SharedRun;
@@ -22,7 +22,12 @@ pub struct Comparison {
 
 impl Comparison {
     /// Simulates a branch, under the variant if there is one.
-    pub(super) fn of(tree: &Tree, place: Place, is_first: bool, variant: Option<Variant>) -> Self {
+    pub(super) fn of(
+        tree: &BranchTree,
+        place: Place,
+        is_first: bool,
+        variant: Option<Variant>,
+    ) -> Self {
         let script = tree.script(place);
         let run = SharedRun::play(variant.map(|it| it.apply(&script)).unwrap_or(script));
         Comparison { place, run, is_first, variant }

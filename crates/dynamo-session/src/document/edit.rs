@@ -6,7 +6,7 @@ use std::rc::Rc;
 use dynamo_core::{Change, Duration, Ring, Strategy};
 use dynamo_explain::steps::notes::Note;
 use dynamo_lab::health::variant::Variant;
-use dynamo_sim::history::{BranchError, Place, Tree};
+use dynamo_sim::history::{BranchError, BranchTree, Place};
 use dynamo_sim::script::{Line, Trigger};
 use dynamo_sim::{Command, Moment, Script, Time};
 
@@ -37,7 +37,7 @@ pub enum Edit {
     /// Delays the commands from a moment on, in all branches; see `Document::confine`.
     Postpone(Moment, Duration),
     /// Replaces the tree, and shows this run of it.
-    Replace(Tree, Place),
+    Replace(BranchTree, Place),
     /// Gives an edited run this activity, and a new number so that forms reset.
     Adopt(Activity, u32),
     /// Shows another branch.
@@ -99,7 +99,7 @@ impl Document {
                 next.inherit_ids_in_all_runs(self);
             }
             Edit::Postpone(from, by) => {
-                let mut tree = Tree::clone(&self.tree);
+                let mut tree = BranchTree::clone(&self.tree);
                 tree.postpone(from, by);
                 next.replace(tree, self.place);
             }
@@ -227,7 +227,7 @@ impl Document {
         let index = script.insert(to, line.command);
         script.lines[index].comments = line.comments;
         let (tree, place) = match self.tree.branches() {
-            [] => (Tree::begin(script), Place::Trunk),
+            [] => (BranchTree::begin(script), Place::Trunk),
             _ => self.tree.rewritten(self.place, script).ok_or("A “when” line cannot be moved.")?,
         };
         self.replace(tree, place);
@@ -251,7 +251,7 @@ impl Document {
     }
 
     /// Replays the shown run and its comparison from a changed tree.
-    fn replace(&mut self, new: Tree, shown: Place) {
+    fn replace(&mut self, new: BranchTree, shown: Place) {
         let Contents { tree, place, run, comparison, .. } = &mut self.0;
         let has_same_places = new.branches().len() == tree.branches().len();
         *comparison = comparison.take().and_then(|it| match it.variant {
@@ -274,7 +274,7 @@ impl Document {
         let old = self.0.clone();
         // The new tree, the new place of a branch, and whether that branch survives.
         let dropped = |place: Place| {
-            let mut tree = Tree::clone(&old.tree);
+            let mut tree = BranchTree::clone(&old.tree);
             let moved = tree.drop_branch(index, place);
             let survives = tree.script(moved) == old.tree.script(place);
             (tree, moved, survives)

@@ -2,13 +2,13 @@
 
 use dynamo_sim::history::link::Link;
 use dynamo_sim::history::recorded::Recorded;
-use dynamo_sim::history::{Bookmark, Saved, Tree};
+use dynamo_sim::history::{Bookmark, BranchTree, Saved};
 use dynamo_sim::{Script, Setup, Time};
 
 use super::Document;
 use crate::selection::Mode;
 use crate::selection::opening::plain_mode;
-use crate::tour::famous;
+use crate::tour::examples;
 use crate::trace::shared::SharedRun;
 
 /// The horizon of a new run.
@@ -21,12 +21,12 @@ pub(crate) fn fresh(setup: Setup) -> Saved {
 
 /// A run to which later commands are added, instead of making branches.
 pub(crate) fn extensible(script: Script) -> Saved {
-    Saved { tree: Tree::begin(script.clone()), ..script.into() }
+    Saved { tree: BranchTree::begin(script.clone()), ..script.into() }
 }
 
 /// The mode in which a script opens.
 pub(crate) fn default_mode(script: &Script, has_key: bool) -> Mode {
-    famous::of(script)
+    examples::of(script)
         .and_then(|it| it.staging)
         .map_or(plain_mode(script, has_key), |it| it.look.mode)
 }
@@ -34,7 +34,7 @@ pub(crate) fn default_mode(script: &Script, has_key: bool) -> Mode {
 impl Document {
     /// The script with its branches. It does not hash the trace, so it is cheap.
     pub(crate) fn unrecorded(&self, bookmark: Bookmark) -> Saved {
-        let tree = Tree::clone(&self.tree);
+        let tree = BranchTree::clone(&self.tree);
         Saved { tree, shown: self.place, bookmark: Some(bookmark), recorded: None }
     }
 

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use dynamo_analysis::letters::{letter, parse_label};
 use dynamo_core::{Key, RequestId};
 use dynamo_explain::steps::notes::Note;
-use dynamo_sim::history::{Place, Tree};
+use dynamo_sim::history::{BranchTree, Place};
 use dynamo_sim::script::OperationKind;
 use dynamo_sim::view::Labels;
 use dynamo_sim::{Command, Script};
@@ -15,7 +15,7 @@ use itertools::Itertools;
 use super::Document;
 use super::activity::Activity;
 use crate::course::outline::graded;
-use crate::tour::famous;
+use crate::tour::examples;
 
 /// The keys whose values were all labels when a script was first opened. No later command changes
 /// that, and the workspace stores it, so a version keeps its name.
@@ -55,7 +55,7 @@ fn label(script: &Script, value: &str) -> Option<(char, u32)> {
 
 impl Labelling {
     /// That of a run which is being opened.
-    pub(crate) fn of(tree: &Tree, place: Place, activity: &Activity) -> Self {
+    pub(crate) fn of(tree: &BranchTree, place: Place, activity: &Activity) -> Self {
         if matches!(
             activity,
             Activity::Lesson(_) | Activity::Sandbox(_) | Activity::Chapter(_, None)
@@ -142,9 +142,9 @@ impl Series {
 
 /// Whether a user has written a caption or a question, or a description with the letter of one of so
 /// many versions. An example keeps its labels under a teacher's own title.
-fn may_refer_to_letters(tree: &Tree, versions: usize) -> bool {
+fn may_refer_to_letters(tree: &BranchTree, versions: usize) -> bool {
     let is_own = |text: &&String| {
-        famous::RUNS.iter().flat_map(|example| example.script().lines()).all(|line| line != *text)
+        examples::RUNS.iter().flat_map(|example| example.script().lines()).all(|line| line != *text)
     };
     let has_text = |comment: &&String| {
         Note::parse(comment)

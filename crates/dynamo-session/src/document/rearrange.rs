@@ -1,7 +1,7 @@
 //! Changes, deletes and moves steps. The later steps keep their order, notes and branches.
 
-use dynamo_explain::steps::{Step, lines};
-use dynamo_sim::history::{Place, Tree};
+use dynamo_explain::steps::{RunStep, lines};
+use dynamo_sim::history::{BranchTree, Place};
 use dynamo_sim::script::Line;
 use dynamo_sim::{Command, Moment, Script};
 use itertools::Itertools;
@@ -104,7 +104,7 @@ impl Document {
             kept.splice(index..index, [to, later(to)].map(Turn::patient));
             next.reflow(kept, to)
         });
-        let (result, is_given) = (result.ok()?, |step: &Step| !step.commands.is_empty());
+        let (result, is_given) = (result.ok()?, |step: &RunStep| !step.commands.is_empty());
         let rank = steps[..other].iter().filter(|it| is_given(it)).count();
         let step = result.document.run.index().steps.all().iter().positions(is_given).nth(rank);
         Some(Rearranged { step, ..result })
@@ -112,7 +112,7 @@ impl Document {
 
     /// Replaces the tree with a single run.
     pub(super) fn isolate(&mut self, script: Script) -> Result<(), String> {
-        let tree = if self.tree.is_begun() { Tree::begin } else { Tree::new };
+        let tree = if self.tree.is_begun() { BranchTree::begin } else { BranchTree::new };
         let whole = self.clone();
         self.apply(Edit::Replace(tree(script), Place::Trunk))?;
         self.inherit_ids_in_shown_run(&whole);
@@ -141,7 +141,7 @@ impl Document {
                 self.with_branches(if until > end { Script { until, ..script } } else { script });
             is_new = whole.is_none();
             let (tree, place) =
-                whole.unwrap_or_else(|| (Tree::clone(&document.tree), Place::Trunk));
+                whole.unwrap_or_else(|| (BranchTree::clone(&document.tree), Place::Trunk));
             let isolated = std::mem::replace(&mut document, self.clone());
             document.apply(Edit::Replace(tree, place))?;
             document.inherit_ids_in_shown_run(&isolated);

@@ -13,16 +13,16 @@ mod without;
 
 use dynamo_core::{Key, RequestId};
 use dynamo_explain::phrases::Names;
-use dynamo_explain::steps::{Step, lines};
+use dynamo_explain::steps::{RunStep, lines};
 use dynamo_sim::{Moment, Time, View, reach};
 
 use super::rearrange::Rearranged;
 use super::{Document, Edit};
-use crate::commands::premise::Premise;
+use crate::commands::what_if::WhatIf;
 use crate::trace::order;
 use crate::trace::problems::refusals;
 use crate::trace::shared::SharedRun;
-pub(crate) use difference::{Difference, Verdict, latency};
+pub(crate) use difference::{Difference, ReplayVerdict, latency};
 pub use open::OpenReplay;
 pub(crate) use outcomes::{Outcomes, returned};
 
@@ -34,7 +34,7 @@ pub struct Replayed {
     /// Whether that lacks a text of the user's, which belonged to a line that is left out.
     pub(crate) loses_text: bool,
     /// What has been changed.
-    pub premise: Premise,
+    pub premise: WhatIf,
     /// The two runs.
     pub runs: [SharedRun; 2],
     /// What they are called.
@@ -68,7 +68,7 @@ impl PartialEq for Replayed {
 
 impl Document {
     /// The shown run as a premise changes it.
-    pub(crate) fn replayed(&self, premise: &Premise) -> Result<Replayed, String> {
+    pub(crate) fn replayed(&self, premise: &WhatIf) -> Result<Replayed, String> {
         let mut alone = self.clone();
         alone.apply(Edit::Part)?;
         let result = alone.rearranged(&|next| {
@@ -98,7 +98,8 @@ impl Document {
 }
 
 fn turns(runs: &[SharedRun; 2], is_left_out: &[bool]) -> Vec<Turn> {
-    let own_lines = |run: &SharedRun, step: &Step| Vec::from_iter(lines(run.get().trace(), step));
+    let own_lines =
+        |run: &SharedRun, step: &RunStep| Vec::from_iter(lines(run.get().trace(), step));
     let [own, replay] = runs;
     // The replay may begin with lines of its own, so the lines are paired from the end.
     let replayed_line = |line: usize| {
@@ -135,7 +136,7 @@ fn turns(runs: &[SharedRun; 2], is_left_out: &[bool]) -> Vec<Turn> {
 }
 
 /// The label of a step, with the letter of its version if it is a put.
-fn label(run: &SharedRun, step: &Step) -> String {
+fn label(run: &SharedRun, step: &RunStep) -> String {
     let puts = run.index().puts(step.key.as_ref());
     match puts.iter().position(|put| step.requests == [*put]) {
         Some(number) => {

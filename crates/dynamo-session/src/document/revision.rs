@@ -2,7 +2,7 @@
 
 use std::mem::discriminant;
 
-use dynamo_sim::history::{Place, Saved, Tree};
+use dynamo_sim::history::{BranchTree, Place, Saved};
 use dynamo_sim::script::{Line, Trigger};
 use dynamo_sim::{Command, Script};
 
@@ -75,7 +75,7 @@ fn descends(new: &Script, old: &Script) -> bool {
 
 impl Document {
     /// The tree in which the shown run has this script, unless the other branches do not fit it.
-    pub(crate) fn with_branches(&self, script: Script) -> Option<(Tree, Place)> {
+    pub(crate) fn with_branches(&self, script: Script) -> Option<(BranchTree, Place)> {
         let (tree, shown) = self.tree.rewritten(self.place, script)?;
         let saved = Saved { tree, shown, bookmark: None, recorded: None };
         // The parser knows whether the setup still allows their commands.

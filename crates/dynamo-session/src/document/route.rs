@@ -9,7 +9,7 @@ use dynamo_sim::history::link::{BadLink, Link, MAX_CHARACTERS, pack, unpack};
 use crate::document::activity::Activity;
 use crate::selection::tool::Tool;
 use crate::tour::chapter::Chapter;
-use crate::tour::famous::{Famous, RUNS};
+use crate::tour::examples::{Example, RUNS};
 use crate::words::{link_not_opened, slug, text};
 
 const PAGES: [(&str, Tool); 6] = [
@@ -32,7 +32,7 @@ pub enum Route {
     /// The start of a chapter.
     Chapter(Chapter),
     /// An example, and the link with its bookmark if the address was parsed.
-    Example(Famous, Option<Box<Link>>),
+    Example(Example, Option<Box<Link>>),
     /// A script.
     Run(Box<Link>),
     /// A built-in lesson by its name, at a step.

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use dynamo_lab::health::variant::Variant;
 use dynamo_sim::Time;
-use dynamo_sim::history::{Place, Tree};
+use dynamo_sim::history::{BranchTree, Place};
 
 use super::comparison::Comparison;
 use super::labels::Labelling;
@@ -18,7 +18,7 @@ pub(crate) type Shelved = Contents<Time, (Place, bool, Option<Variant>)>;
 
 impl Shelved {
     /// The user's own run as it was stored, which is not simulated until it is restored.
-    pub(crate) fn own(tree: Tree, place: Place, known_until: Time, opened: u32) -> Self {
+    pub(crate) fn own(tree: BranchTree, place: Place, known_until: Time, opened: u32) -> Self {
         let (tree, activity) = (Rc::new(tree), Activity::Own);
         let identity = Identity { is_work: true, ..Identity::new(opened) };
         let labelling = Rc::new(Labelling::of(&tree, place, &activity));

@@ -3,7 +3,7 @@
 
 use super::step_ids::StepId;
 use super::{Document, Edit};
-use crate::course::outline::{Outline, Role};
+use crate::course::outline::{Outline, StepRole};
 
 /// Whether a script has an exercise. It is far cheaper than an outline.
 fn has_exercise(document: &Document) -> bool {
@@ -13,7 +13,7 @@ fn has_exercise(document: &Document) -> bool {
 }
 
 fn exercises(outline: &Outline) -> impl Iterator<Item = usize> {
-    (0..outline.items.len()).filter(|step| outline.items[*step].question.role == Role::Exercise)
+    (0..outline.items.len()).filter(|step| outline.items[*step].question.role == StepRole::Exercise)
 }
 
 /// What tells an exercise from the others. That of an automatic step has only its task.

@@ -8,7 +8,7 @@ use std::rc::Rc;
 
 use dynamo_core::wire;
 use dynamo_explain::steps::lines;
-use dynamo_sim::history::{Place, Tree};
+use dynamo_sim::history::{BranchTree, Place};
 use dynamo_sim::script::Line;
 use serde::{Deserialize, Serialize};
 
@@ -34,7 +34,7 @@ pub(crate) struct StepIds {
     next: u32,
 }
 
-fn run_name(tree: &Tree, place: Place) -> &str {
+fn run_name(tree: &BranchTree, place: Place) -> &str {
     tree.branch(place).map_or("", |branch| &branch.name)
 }
 
@@ -71,7 +71,7 @@ fn predecessors(old: &[Line], new: &[Line]) -> Vec<Option<usize>> {
 
 impl StepIds {
     /// New IDs for all lines of a tree.
-    pub(super) fn new(tree: &Tree) -> StepIds {
+    pub(super) fn new(tree: &BranchTree) -> StepIds {
         let mut ids = StepIds::default();
         ids.assign("", &tree.trunk().lines, &[], &[]);
         // A parent comes before its children.
@@ -83,7 +83,7 @@ impl StepIds {
         ids
     }
 
-    fn of_run(&self, tree: &Tree, place: Place) -> Rc<[StepId]> {
+    fn of_run(&self, tree: &BranchTree, place: Place) -> Rc<[StepId]> {
         self.runs.get(run_name(tree, place)).cloned().unwrap_or_default()
     }
 

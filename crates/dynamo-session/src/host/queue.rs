@@ -4,12 +4,12 @@
 
 use dynamo_check::audit::Anomaly;
 use dynamo_core::{ClientId, Duration, NodeId};
-use dynamo_explain::steps::Kind;
+use dynamo_explain::steps::StepKind;
 use dynamo_sim::script::{MAX_COMMANDS, Trigger};
 use dynamo_sim::{Command, Moment, ParseError, Script, Setup, Time};
 
 use super::{RequestResult, check_directable, explain};
-use crate::session::{Action, Input, Session};
+use crate::session::{Action, Session, UserInput};
 use crate::trace::order::last_command;
 use crate::trace::shared::SharedRun;
 use crate::trace::stops::{self, script};
@@ -37,7 +37,7 @@ struct Call {
 }
 
 enum Line {
-    Commands { text: String, input: Input },
+    Commands { text: String, input: UserInput },
     Wait(Duration),
 }
 
@@ -119,7 +119,7 @@ impl Queue {
             self.end_reading();
         }
         let line =
-            Line::Commands { text: String::new(), input: Input::Stages(vec![vec![command]]) };
+            Line::Commands { text: String::new(), input: UserInput::Stages(vec![vec![command]]) };
         self.calls.push(Call { lines: vec![line], results: Vec::new(), switched: Some(node) });
         self.resume();
     }
@@ -205,7 +205,8 @@ impl Queue {
         let request = session.player.request().filter(|_| self.has_quorums)?;
         let is_stale = self.client == Some(request.client)
             && run.audit().flag(request, usize::MAX)?.anomaly != Anomaly::LostWrite;
-        let mut steps = run.index().steps.all().iter().filter(|step| step.kind == Kind::Request);
+        let mut steps =
+            run.index().steps.all().iter().filter(|step| step.kind == StepKind::Request);
         let step = steps.find(|step| is_stale && step.requests.contains(&request))?;
         Some(stops::step(run, step))
     }
@@ -239,7 +240,7 @@ impl Queue {
 
     fn begin(&mut self, session: Session, mut line: Line) -> Next {
         if self.has_power
-            && let Line::Commands { input: Input::Stages(stages), .. } = &mut line
+            && let Line::Commands { input: UserInput::Stages(stages), .. } = &mut line
             && let [commands] = &mut stages[..]
         {
             commands.retain(|command| !is_redundant(&session, command));
@@ -255,7 +256,7 @@ impl Queue {
             }
             Line::Commands { text, input } => match session.with_input(input.clone()) {
                 Ok(next) => {
-                    if let Input::Request(operation) = input {
+                    if let UserInput::Request(operation) = input {
                         self.client = Some(operation.request.client);
                     }
                     next
@@ -289,9 +290,9 @@ fn read(setup: &Setup, line: &str) -> Result<Line, ParseError> {
         }
     }
     let input = match &setup.parse_commands(line)?[..] {
-        [Command::Operation(request)] => Input::Request(request.clone()),
+        [Command::Operation(request)] => UserInput::Request(request.clone()),
         // As in a script, `crash n1 n2` is one step.
-        commands => Input::Stages(vec![commands.to_vec()]),
+        commands => UserInput::Stages(vec![commands.to_vec()]),
     };
     Ok(Line::Commands { text: line.into(), input })
 }

@@ -2,7 +2,7 @@
 
 use dynamo_analysis::overview::Mode;
 use dynamo_explain::steps::notes::Note;
-use dynamo_explain::steps::{Kind, Step};
+use dynamo_explain::steps::{RunStep, StepKind};
 use dynamo_lessons::Tab;
 
 use crate::trace::shared::SharedRun;
@@ -32,11 +32,12 @@ impl Look {
     /// What a step remembers. An automatic step otherwise looks like the one before it.
     pub fn of_step(run: &SharedRun, index: usize, base: Look) -> Option<Look> {
         let (played, steps) = (run.get(), run.index().steps.all());
-        let noted = |step: &Step| Look::noted(&Note::of(&played, steps, step), base);
+        let noted = |step: &RunStep| Look::noted(&Note::of(&played, steps, step), base);
         for step in steps[..=index].iter().rev() {
             // One click can begin two requests, and notes its look on only one of them.
-            let began_together = |other: &&Step| {
-                [step.kind, other.kind] == [Kind::Request; 2] && other.start.time == step.start.time
+            let began_together = |other: &&RunStep| {
+                [step.kind, other.kind] == [StepKind::Request; 2]
+                    && other.start.time == step.start.time
             };
             let look =
                 noted(step).or_else(|| steps.iter().filter(began_together).take(2).find_map(noted));

@@ -8,7 +8,7 @@ use dynamo_analysis::causality::Question;
 use dynamo_core::{Key, NodeId, RequestId};
 use dynamo_explain::causes::numbered;
 use dynamo_explain::walkthrough::sources::{flag, result};
-use dynamo_explain::walkthrough::{Picture, Step, Story, Walkthrough};
+use dynamo_explain::walkthrough::{Highlight, Story, Walkthrough, WhyStep};
 use dynamo_sim::trace::{Ended, EventId};
 use dynamo_sim::{Moment, TraceEvent, View};
 
@@ -19,7 +19,7 @@ use crate::trace::shared::SharedRun;
 
 /// What an explanation is about.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Subject {
+pub enum WhySubject {
     /// The steps of one request.
     Request {
         /// The request.
@@ -33,14 +33,14 @@ pub enum Subject {
     Draft(Question),
 }
 
-impl Subject {
+impl WhySubject {
     /// What answers a question.
-    pub fn of(run: &SharedRun, question: Question) -> Subject {
+    pub fn of(run: &SharedRun, question: Question) -> WhySubject {
         let found = result(&run.get(), &question);
         match found.filter(|_| flag(&run.audit(), &question).is_none()) {
-            None => Subject::Story(question),
-            Some((_, found)) if found.len() > 1 => Subject::Draft(question),
-            Some((id, _)) => Subject::Request { id, story: None },
+            None => WhySubject::Story(question),
+            Some((_, found)) if found.len() > 1 => WhySubject::Draft(question),
+            Some((id, _)) => WhySubject::Request { id, story: None },
         }
     }
 }
@@ -59,7 +59,7 @@ pub enum Side {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Asked {
     /// What it is about.
-    pub subject: Subject,
+    pub subject: WhySubject,
     /// The run that it is about, which is pictured for as long as it is open.
     pub side: Side,
     /// The steps of a request describe the run up to here, whichever of them is selected.
@@ -95,7 +95,7 @@ pub enum Answer {
 
 impl Answer {
     /// Its steps.
-    pub fn steps(&self) -> &[Step] {
+    pub fn steps(&self) -> &[WhyStep] {
         match self {
             Answer::Steps(walkthrough) => &walkthrough.steps,
             Answer::Story(story) => &story.steps,
@@ -164,14 +164,14 @@ pub fn open(run: &SharedRun, selection: &Selection) -> Option<Rc<Why>> {
 impl Why {
     fn of(run: &SharedRun, focus: Option<&Key>, asked: &Asked) -> Option<Why> {
         let (key, events, answer) = match &asked.subject {
-            Subject::Request { id, .. } => {
+            WhySubject::Request { id, .. } => {
                 let steps = walkthrough(run, &run.get().view_at(asked.until), *id)?;
                 let key = run.index().key_of(*id).cloned();
                 (key, step_numbers(run, &steps), Answer::Steps(steps.into()))
             }
-            subject @ (Subject::Story(question) | Subject::Draft(question)) => {
+            subject @ (WhySubject::Story(question) | WhySubject::Draft(question)) => {
                 let story = match subject {
-                    Subject::Draft(_) => run.story_draft(focus, question),
+                    WhySubject::Draft(_) => run.story_draft(focus, question),
                     _ => run.story(focus, question),
                 };
                 (asked::key(run, question), numbered(&story.told), Answer::Story(story.into()))
@@ -181,19 +181,19 @@ impl Why {
     }
 
     /// The selected step.
-    pub fn step(&self) -> Option<&Step> {
+    pub fn step(&self) -> Option<&WhyStep> {
         self.answer.steps().get(self.asked.step?)
     }
 
     /// What it adds to the ring at a moment.
-    pub fn picture(&self, moment: Moment) -> Option<Picture> {
+    pub fn picture(&self, moment: Moment) -> Option<Highlight> {
         if moment != self.asked.moment {
             return None;
         }
         match (self.step(), &self.answer) {
             (Some(step), _) => Some(step.picture.clone()),
             (None, Answer::Story(_)) => None,
-            (None, Answer::Steps(walkthrough)) => Some(Picture {
+            (None, Answer::Steps(walkthrough)) => Some(Highlight {
                 moment: Some(moment),
                 caption: None,
                 request: Some(walkthrough.started.request),

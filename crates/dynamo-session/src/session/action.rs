@@ -5,8 +5,8 @@ use std::rc::Rc;
 use dynamo_sim::{Command, Moment};
 
 use super::{
-    Branching, Clock, Explain, Input, Layers, Merge, Navigate, Playback, Presenting, Replaying,
-    Select, Session, Touring,
+    Branching, Clock, Explain, Layers, Merge, Navigate, Playback, Presenting, Replaying, Select,
+    Session, Touring, UserInput,
 };
 use crate::course::results::Results;
 use crate::course::study::Reader;
@@ -17,9 +17,9 @@ use crate::status::Remedy;
 #[allow(missing_docs, reason = "the type of a subject explains it")]
 pub enum Action {
     /// Gives commands at the moment on screen.
-    Now(Input),
+    Now(UserInput),
     /// Gives them where the playing action comes to rest, as a button does.
-    InTurn(Input),
+    InTurn(UserInput),
     Navigate(Navigate),
     Playback(Playback),
     Clock(Clock),
@@ -74,12 +74,12 @@ pub(super) enum Interrupts {
 
 impl Action {
     /// Gives a command or a one-click action at the moment on screen.
-    pub fn now(input: impl Into<Input>) -> Action {
+    pub fn now(input: impl Into<UserInput>) -> Action {
         Action::Now(input.into())
     }
 
     /// Gives it in its turn.
-    pub fn in_turn(input: impl Into<Input>) -> Action {
+    pub fn in_turn(input: impl Into<UserInput>) -> Action {
         Action::InTurn(input.into())
     }
 

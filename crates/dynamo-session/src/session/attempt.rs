@@ -2,7 +2,7 @@
 //!
 //! The text is the end of a file with branches: what follows the lesson's own script.
 
-use dynamo_sim::history::{Place, Saved, Tree};
+use dynamo_sim::history::{BranchTree, Place, Saved};
 use dynamo_sim::{Command, Moment, Script};
 
 use super::Session;
@@ -19,8 +19,8 @@ fn moves(file: &Saved) -> Vec<(Moment, Command)> {
 }
 
 /// A script with the [`moves`] of a file, and no other branch.
-fn grafted(trunk: Script, file: &Saved) -> Option<(Tree, Place)> {
-    let (mut tree, mut place) = (Tree::new(trunk), Place::Trunk);
+fn grafted(trunk: Script, file: &Saved) -> Option<(BranchTree, Place)> {
+    let (mut tree, mut place) = (BranchTree::new(trunk), Place::Trunk);
     for (at, command) in moves(file) {
         place = tree.act(place, at, command).ok()?;
     }

@@ -7,9 +7,9 @@ use dynamo_sim::trace::Refused;
 use dynamo_sim::{Command, Moment, TraceEvent};
 
 use super::Session;
-use crate::commands::premise::Premise;
 use crate::commands::presets::{Preset, partition};
 use crate::commands::routing;
+use crate::commands::what_if::WhatIf;
 use crate::document::player::Stages;
 use crate::document::{Document, Edit};
 use crate::selection::Mode;
@@ -122,7 +122,7 @@ impl Session {
         if tokens > 1 || !self.document.can_rehash(&self.view().ring) {
             return self.submit_preset(Preset::Tokens(tokens));
         }
-        self.replay_in_place(&Premise::hashed_tokens())?;
+        self.replay_in_place(&WhatIf::hashed_tokens())?;
         let shares = shares::spread(&self.view().ring);
         let text = format!(
             "The run now starts from hashed tokens, as in Dynamo. Nodes own {shares} of the ring."

@@ -14,7 +14,7 @@ use crate::commands::presets::Preset;
 
 /// Something that adds commands to the run, and plays them to their result.
 #[derive(Clone, Debug)]
-pub enum Input {
+pub enum UserInput {
     /// One command.
     Command(Command),
     /// A request that may leave open its coordinator, and the side of a new client.
@@ -46,22 +46,22 @@ pub enum Input {
     Hold(EventId),
 }
 
-impl From<Command> for Input {
-    fn from(command: Command) -> Input {
-        Input::Command(command)
+impl From<Command> for UserInput {
+    fn from(command: Command) -> UserInput {
+        UserInput::Command(command)
     }
 }
 
-impl From<Preset> for Input {
-    fn from(preset: Preset) -> Input {
-        Input::Preset(preset)
+impl From<Preset> for UserInput {
+    fn from(preset: Preset) -> UserInput {
+        UserInput::Preset(preset)
     }
 }
 
-impl Input {
+impl UserInput {
     /// Whether it decides its own time, so that neither loading nor an exercise may move it.
     fn has_own_time(&self) -> bool {
-        use Input::*;
+        use UserInput::*;
         match self {
             Verbatim(_) | Plan(_) | WhatIf(..) | Hold(_) => true,
             Command(_) | Request(_) | Stages(_) | Preset(_) | Conflict(_) | AddKeys(_)
@@ -73,7 +73,7 @@ impl Input {
 impl Session {
     /// Like [`Action::Now`], for a caller that reports a failure itself. Its reader has not
     /// chosen the moment, and so is not told of a branch.
-    pub(crate) fn with_input(&self, input: Input) -> Result<Session, String> {
+    pub(crate) fn with_input(&self, input: UserInput) -> Result<Session, String> {
         let mut outcome = Ok(());
         let next = self.changed(|next| outcome = next.enter_input(input));
         outcome.map(|()| next)
@@ -85,7 +85,7 @@ impl Session {
         self
     }
 
-    pub(super) fn give(&mut self, input: Input) -> Result<(), String> {
+    pub(super) fn give(&mut self, input: UserInput) -> Result<(), String> {
         let branches = self.document.tree.branches().len();
         self.enter_input(input)?;
         let has_branched = self.document.tree.branches().len() > branches;
@@ -96,7 +96,7 @@ impl Session {
         Ok(())
     }
 
-    fn enter_input(&mut self, input: Input) -> Result<(), String> {
+    fn enter_input(&mut self, input: UserInput) -> Result<(), String> {
         if !input.has_own_time() && self.awaited().is_some() {
             self.notice = None;
             self.pending.loading.postpone(Action::InTurn(input));
@@ -108,20 +108,20 @@ impl Session {
         let has_rewound = !input.has_own_time() && self.rewind_exercise();
         let is_attempt = self.reading().extends_attempt();
         match input {
-            Input::Command(command) => self.submit(command),
-            Input::Request(request) => self.submit_request(request),
-            Input::Stages(stages) => self.submit_all(stages),
-            Input::Settings(commands) => self.apply_settings(commands),
-            Input::Preset(preset) => self.submit_preset(preset),
-            Input::Conflict(values) => self.create_conflict(values),
-            Input::AddKeys(count) => self.add_keys(count, None),
-            Input::Merkle(step) => self.take_merkle_step(step),
-            Input::Tokens(count) => self.set_tokens(count),
-            Input::Recover => self.recover(),
-            Input::Verbatim(command) => self.act(command),
-            Input::Plan(plan) => self.perform(&plan),
-            Input::WhatIf(id, delay) => self.what_if(id, delay),
-            Input::Hold(id) => self.hold(id),
+            UserInput::Command(command) => self.submit(command),
+            UserInput::Request(request) => self.submit_request(request),
+            UserInput::Stages(stages) => self.submit_all(stages),
+            UserInput::Settings(commands) => self.apply_settings(commands),
+            UserInput::Preset(preset) => self.submit_preset(preset),
+            UserInput::Conflict(values) => self.create_conflict(values),
+            UserInput::AddKeys(count) => self.add_keys(count, None),
+            UserInput::Merkle(step) => self.take_merkle_step(step),
+            UserInput::Tokens(count) => self.set_tokens(count),
+            UserInput::Recover => self.recover(),
+            UserInput::Verbatim(command) => self.act(command),
+            UserInput::Plan(plan) => self.perform(&plan),
+            UserInput::WhatIf(id, delay) => self.what_if(id, delay),
+            UserInput::Hold(id) => self.hold(id),
         }?;
         if is_attempt {
             self.note_attempt();

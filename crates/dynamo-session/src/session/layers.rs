@@ -12,7 +12,7 @@ use dynamo_sim::trace::loads::has_workload;
 use explanation::Explanation;
 
 use super::{Action, Merge, Replaying, Select, Session};
-use crate::commands::premise::Premise;
+use crate::commands::what_if::WhatIf;
 use crate::selection::panel::Panel;
 use crate::selection::tool::Tool;
 use crate::words::ignored_parts;
@@ -57,7 +57,7 @@ pub struct Layers {
     pub tool: Option<Tool>,
     pub(crate) inspector: Option<PickName>,
     pub(crate) why: Option<Explanation>,
-    pub(crate) replay: Option<Premise>,
+    pub(crate) replay: Option<WhatIf>,
     /// The turn of that replay. Without one, it opens at the turn that its answer is about.
     pub(crate) turn: Option<usize>,
 }
@@ -233,7 +233,7 @@ impl Session {
         self.attempt(|session| session.merge(Merge::Open(read)));
     }
 
-    fn reopen_replay(&mut self, premise: Premise, turn: Option<usize>) -> Option<()> {
+    fn reopen_replay(&mut self, premise: WhatIf, turn: Option<usize>) -> Option<()> {
         // Under traffic, a premise would edit the document.
         if has_workload(self.document.run.get().script()) {
             return None;

@@ -12,7 +12,7 @@ use dynamo_sim::history::Place;
 use super::presentation::Lecture;
 use super::{Action, Playback, Select, Session};
 use crate::course::lecture::{self, Click, Deck, Position, Presenter};
-use crate::course::outline::{Outline, Role};
+use crate::course::outline::{Outline, StepRole};
 use crate::course::paging::{Phase, Turn};
 use crate::course::slide::Slide;
 use crate::course::study::{Reader, Study};
@@ -135,7 +135,7 @@ impl Session {
             }
         }
         if let Some(step) = selected.filter(|step| *step > 0) {
-            let asks = outline.items[step].question.role != Role::Watch
+            let asks = outline.items[step].question.role != StepRole::Watch
                 || outline.exercise_of(step).is_some();
             start.step = Some(outline.section_of(step));
             start.phase = if asks { Phase::Start } else { Phase::End };

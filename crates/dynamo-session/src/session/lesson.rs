@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use dynamo_lessons::practice::Problem;
-use dynamo_sim::history::{Place, Saved, Tree};
+use dynamo_lessons::practice::PracticeProblem;
+use dynamo_sim::history::{BranchTree, Place, Saved};
 use dynamo_sim::{Moment, Script};
 
 use super::Session;
@@ -129,7 +129,7 @@ impl Session {
         if has_acted && has_run && exercise::replaces_attempt(&script, trunk, old.get().script()) {
             self.say_briefly("The lesson continues from its author's solution.".into());
         }
-        self.change(Edit::Replace(Tree::new(script), Place::Trunk));
+        self.change(Edit::Replace(BranchTree::new(script), Place::Trunk));
     }
 
     /// Applies Play to the lesson. False if it is an ordinary Play.
@@ -299,7 +299,8 @@ impl Session {
         let Some(study) = self.document.study().cloned().filter(|it| it.practice.is_some()) else {
             return;
         };
-        let problem: Option<&Problem> = study.problem().filter(|_| !self.reading().is_asking());
+        let problem: Option<&PracticeProblem> =
+            study.problem().filter(|_| !self.reading().is_asking());
         let script = Script::clone(problem.map_or(&study.lesson.script, |it| &it.script));
         let (activity, end) = (self.document.activity.clone(), Moment::end_of(script.horizon()));
         self.without_undo(|session| session.open(Saved::from(script), activity));

@@ -7,7 +7,7 @@ use dynamo_merge::Draft;
 use dynamo_sim::script::OperationCommand;
 use dynamo_sim::{Command, Moment, View};
 
-use super::{Input, Session};
+use super::{Session, UserInput};
 use crate::commands::forms::PutOptions;
 use crate::commands::presets;
 use crate::merge::{Merging, put, reading};
@@ -106,7 +106,7 @@ impl Session {
             return Ok(());
         }
         let operation = self.document.run.get().script().next_operation(client);
-        self.give(Input::Request(get))?;
+        self.give(UserInput::Request(get))?;
         let run = self.document.run.clone();
         let end = match self.player.stop() {
             Some(stop) => stop.end,

@@ -22,7 +22,7 @@ use crate::document::{Document, Edit, Handle};
 use crate::selection::topic::Topic;
 use crate::selection::{Mode, Selection};
 use crate::tour::chapter::free_play;
-use crate::tour::famous::{Famous, Staging};
+use crate::tour::examples::{Example, Staging};
 use crate::trace::index::key_or_first;
 use crate::trace::problems;
 
@@ -36,7 +36,7 @@ pub enum Navigate {
     /// Replaces the open run with an edited version of it.
     Edit(Box<Saved>),
     /// Opens an example and plays it.
-    PlayExample(Famous),
+    PlayExample(Example),
     /// Opens a lesson at a step.
     Study(Box<Study>, usize),
     /// The same for a hit of the search, which is not yet the reader's progress.
@@ -248,7 +248,7 @@ impl Session {
         }
     }
 
-    pub(super) fn play_example(&mut self, example: Famous) -> Result<(), String> {
+    pub(super) fn play_example(&mut self, example: Example) -> Result<(), String> {
         let saved = example.script().parse::<Saved>().map_err(|it| it.to_string())?;
         self.selection_mut().tool.take_if(|tool| tool.is_gallery());
         self.open(saved, Activity::Example(example));

@@ -7,7 +7,7 @@ use dynamo_core::NodeId;
 use dynamo_sim::Command;
 use dynamo_sim::trace::Access;
 
-use super::{Input, Session};
+use super::{Session, UserInput};
 use crate::document::Document;
 use crate::document::history::History;
 use crate::document::player::Player;
@@ -31,8 +31,8 @@ impl Session {
     }
 
     /// The race that an input would cause at the moment on screen.
-    pub(super) fn race_of(&self, input: &Input) -> Option<Rc<Race>> {
-        let &Input::Command(Command::Crash(node)) = input else { return None };
+    pub(super) fn race_of(&self, input: &UserInput) -> Option<Rc<Race>> {
+        let &UserInput::Command(Command::Crash(node)) = input else { return None };
         let rest = self.rest().filter(|_| self.offers().shortcuts)?;
         let verb = match rest.view().requests.get(&self.player.request()?)?.started.access {
             Access::Get { .. } => "get",

@@ -5,13 +5,13 @@ use dynamo_core::Versioning;
 use dynamo_sim::Command;
 use dynamo_sim::script::Setting;
 
-use super::{Input, Session};
+use super::{Session, UserInput};
 use crate::document::activity::Activity;
 use crate::document::file::extensible;
 use crate::document::player::Habits;
 use crate::tour::chapter::Chapter;
 use crate::tour::staged;
-use crate::tour::suggestion::Step;
+use crate::tour::suggestion::TourStep;
 use crate::trace::{hold, order};
 
 impl Session {
@@ -21,10 +21,10 @@ impl Session {
         let known = self.document.run.get().script().lines.len();
         let mut copy = self.clone();
         let settings = [Setting::R(quorum), Setting::W(quorum)].map(Command::Set);
-        copy.give(Input::Stages(vec![settings.into()]))?;
+        copy.give(UserInput::Stages(vec![settings.into()]))?;
         copy.give(staged::racing_put(&copy.view(), &key).into())?;
         if let Some(write) = staged::last_write(&copy.document.run, &copy.view(), &key) {
-            copy.give(Input::Hold(write))?;
+            copy.give(UserInput::Hold(write))?;
             copy.skip_to_result();
             if let Some((_, get)) = hold::overtaking_get(&copy.view(), write).filter(|_| reads) {
                 copy.give(get.into())?;
@@ -45,17 +45,17 @@ impl Session {
         let mut copy = self.clone();
         copy.enter(Chapter::Conflicts);
         let (mut start, mut last) = (copy.playhead(), Vec::new());
-        while let Some(Step::Do(stages)) = copy.suggestion().map(|next| next.step) {
+        while let Some(TourStep::Do(stages)) = copy.suggestion().map(|next| next.step) {
             copy.skip_to_result();
             last.clone_from(&stages);
-            copy.give(Input::Stages(stages))?;
+            copy.give(UserInput::Stages(stages))?;
             if last == [[Command::Heal]] {
                 start = copy.playhead();
             }
         }
         copy.skip_to_result();
         // The last get also repairs a replica. Its repetition shows only what is left.
-        copy.give(Input::Stages(last))?;
+        copy.give(UserInput::Stages(last))?;
         copy.skip_to_result();
         let mut script = copy.document.run.get().script().clone();
         script.setup.config.versions = Versioning::Newest;

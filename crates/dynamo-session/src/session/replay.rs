@@ -6,14 +6,14 @@ use dynamo_analysis::account::Origin;
 use dynamo_analysis::causality::Question;
 use dynamo_core::RequestId;
 use dynamo_lab::health::variant::Variant;
-use dynamo_sim::history::{Saved, Tree};
+use dynamo_sim::history::{BranchTree, Saved};
 use dynamo_sim::trace::loads::has_workload;
 use dynamo_sim::{Moment, View};
 
 use super::{Action, Explain, Playback, Select, Session};
-use crate::commands::premise::choices::Choice;
-use crate::commands::premise::{Offer, Premise};
-use crate::document::replay::{OpenReplay, Outcomes, Replayed, Verdict};
+use crate::commands::what_if::choices::Choice;
+use crate::commands::what_if::{Offer, WhatIf};
+use crate::document::replay::{OpenReplay, Outcomes, ReplayVerdict, Replayed};
 use crate::selection::Mode;
 use crate::trace::order::{self, Way};
 
@@ -27,7 +27,7 @@ const ON_A_COPY: &str = "This continues on a copy. The original is under Tools, 
 pub enum Replaying {
     /// Opens the replay, which is empty until it is simulated. Under traffic it compares the runs
     /// on one clock, or reopens the run with a setting that has no variant.
-    Open(Premise),
+    Open(WhatIf),
     /// Simulates it, and shows the request that it is about, or else its first difference.
     Simulate,
     /// Shows the next or the previous command in both runs.
@@ -110,7 +110,7 @@ impl Session {
         }
     }
 
-    pub(super) fn open_replay(&mut self, premise: Premise) -> Result<(), String> {
+    pub(super) fn open_replay(&mut self, premise: WhatIf) -> Result<(), String> {
         self.require_shortcuts()?;
         // Traffic has no turns, so its two runs share a clock.
         if has_workload(self.document.run.get().script()) {
@@ -179,7 +179,7 @@ impl Session {
 
     fn switch_last_write_wins(&mut self, is_on: bool) -> Result<(), String> {
         let script = self.document.run.get().script().clone();
-        let premise = Premise::of_variant(Variant::LastWriteWins(is_on), &script);
+        let premise = WhatIf::of_variant(Variant::LastWriteWins(is_on), &script);
         if has_workload(&script) || self.document.study().is_some() {
             // Traffic has no turns to compare, and a lesson would grade an adopted replay.
             self.reopen_with(&premise)?;
@@ -188,7 +188,7 @@ impl Session {
             self.skip_to_result();
             let replayed = self.document.replayed(&premise)?;
             // No past result changes unseen.
-            if !matches!(replayed.verdict(), Verdict::Same(_)) {
+            if !matches!(replayed.verdict(), ReplayVerdict::Same(_)) {
                 self.player.set_playing(false);
                 self.pending.replay = Some(Rc::new(OpenReplay::of(replayed)));
                 return Ok(());
@@ -203,7 +203,7 @@ impl Session {
     }
 
     /// Replaces the run with its replay, at the same point of its story.
-    pub(super) fn replay_in_place(&mut self, premise: &Premise) -> Result<(), String> {
+    pub(super) fn replay_in_place(&mut self, premise: &WhatIf) -> Result<(), String> {
         self.close_why();
         self.skip_to_result();
         let replayed = self.document.replayed(premise)?;
@@ -236,10 +236,10 @@ impl Session {
     }
 
     /// Opens the script again with other settings and the same times. A large run loads in slices.
-    fn reopen_with(&mut self, premise: &Premise) -> Result<(), String> {
+    fn reopen_with(&mut self, premise: &WhatIf) -> Result<(), String> {
         self.close_why();
         let (saved, look) = (self.autosave(), self.selection.look());
-        let tree = Tree::begin(premise.apply(&saved.script())?);
+        let tree = BranchTree::begin(premise.apply(&saved.script())?);
         self.edit(Saved { tree, shown: dynamo_sim::history::Place::Trunk, ..saved });
         self.selection_mut().show(look);
         Ok(())

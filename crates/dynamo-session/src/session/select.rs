@@ -31,7 +31,7 @@ pub enum Select {
     /// Changes the mode of free play.
     Topic(Topic),
     /// Shows the view of a node, or the actual state.
-    Eyes(Option<NodeId>),
+    Belief(Option<NodeId>),
     /// Shows a live view in place of the open tool.
     View(Tab),
     /// Shows a live view in the whole of a small window.
@@ -68,7 +68,7 @@ impl Session {
             Select::Client(client) => selection.client = Some(client),
             Select::Mode(mode) => selection.show_mode(mode),
             Select::Topic(topic) => self.show_topic(topic),
-            Select::Eyes(node) => selection.view_from(node),
+            Select::Belief(node) => selection.view_from(node),
             Select::View(view) => selection.show_view(view),
             Select::WholeView(view) => {
                 self.close_why();

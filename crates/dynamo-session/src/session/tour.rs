@@ -3,17 +3,17 @@
 use std::rc::Rc;
 
 use dynamo_core::NodeId;
-use dynamo_explain::steps::Subject;
+use dynamo_explain::steps::StepSubject;
 use dynamo_sim::{Moment, View};
 
-use super::{Input, Interrupts, Merge, Session};
+use super::{Interrupts, Merge, Session, UserInput};
 use crate::document::activity::Activity;
 use crate::selection::tool::Tool;
 use crate::tour::chapter::Chapter;
 use crate::tour::insight::Insight;
 use crate::tour::prediction::{Guess, Prediction};
 use crate::tour::staged;
-use crate::tour::suggestion::{Step, Suggestion, suggest};
+use crate::tour::suggestion::{Suggestion, TourStep, suggest};
 use crate::trace::order::Way;
 use crate::trace::stops::Stop;
 
@@ -149,7 +149,9 @@ impl Session {
         self.selection_mut().show(look);
         let asked = suggestion.prediction.zip(answer).map(|it| (it, self.view()));
         // These only complete a step that was paused or rewound.
-        self.pending.guess.take_if(|_| !matches!(suggestion.step, Step::Resume | Step::Advance));
+        self.pending
+            .guess
+            .take_if(|_| !matches!(suggestion.step, TourStep::Resume | TourStep::Advance));
         self.take(suggestion.step, suggestion.chapter)?;
         self.pending.asked = Some(suggestion.question);
         if let Some(((prediction, answer), before)) = asked {
@@ -164,28 +166,29 @@ impl Session {
         Some(Guess { verdict, run: result.document.run.clone(), end: result.playhead() })
     }
 
-    fn take(&mut self, step: Step, chapter: Chapter) -> Result<(), String> {
+    fn take(&mut self, step: TourStep, chapter: Chapter) -> Result<(), String> {
         match step {
-            Step::Do(stages) => return self.give(Input::Stages(stages)),
-            Step::Race => return self.race(1, false),
-            Step::Repeat => return self.enter_with(Chapter::Quorums, |it| it.race(2, true)),
+            TourStep::Do(stages) => return self.give(UserInput::Stages(stages)),
+            TourStep::Race => return self.race(1, false),
+            TourStep::Repeat => return self.enter_with(Chapter::Quorums, |it| it.race(2, true)),
             // In a new run, the coordinator suspects nobody and tries the put.
-            Step::TimeOut => return self.enter_with(Chapter::Quorums, Session::time_out),
-            Step::Timestamps => return self.replay_with_timestamps(),
-            Step::Merge(read) if self.is_merging(read) => return self.merge(Merge::Put),
-            Step::Merge(read) => return self.open_union(read),
-            Step::Preset(preset) => return self.give(preset.into()),
-            Step::AddKeys(count) => return self.give(Input::AddKeys(count)),
-            Step::Resume => self.resume(),
-            Step::Advance => self.advance(Way::Forward),
-            Step::Enter(chapter) => self.enter(chapter),
-            Step::End => self.selection_mut().open_tool(Tool::Lessons),
-            Step::Open(example) => {
+            TourStep::TimeOut => return self.enter_with(Chapter::Quorums, Session::time_out),
+            TourStep::Timestamps => return self.replay_with_timestamps(),
+            TourStep::Merge(read) if self.is_merging(read) => return self.merge(Merge::Put),
+            TourStep::Merge(read) => return self.open_union(read),
+            TourStep::Preset(preset) => return self.give(preset.into()),
+            TourStep::AddKeys(count) => return self.give(UserInput::AddKeys(count)),
+            TourStep::Resume => self.resume(),
+            TourStep::Advance => self.advance(Way::Forward),
+            TourStep::Enter(chapter) => self.enter(chapter),
+            TourStep::End => self.selection_mut().open_tool(Tool::Lessons),
+            TourStep::Open(example) => {
                 self.play_example(example)?;
                 self.guide(chapter);
                 // The tour has shown how a replica misses a write, so it begins where that is over.
                 let steps = self.document.run.index().steps.all();
-                if let Some(index) = steps.iter().position(|step| step.subject == Subject::Restart)
+                if let Some(index) =
+                    steps.iter().position(|step| step.subject == StepSubject::Restart)
                 {
                     let look = self.selection.look();
                     self.go_to(index);
@@ -217,6 +220,6 @@ impl Session {
 
     fn time_out(&mut self) -> Result<(), String> {
         let Some(key) = self.preset_key() else { return Ok(()) };
-        self.give(Input::Stages(vec![staged::timeout(&self.view(), &key)]))
+        self.give(UserInput::Stages(vec![staged::timeout(&self.view(), &key)]))
     }
 }

@@ -4,11 +4,11 @@
 use std::cell::OnceCell;
 use std::rc::Rc;
 
-use dynamo_explain::steps::Kind;
+use dynamo_explain::steps::StepKind;
 use dynamo_sim::script::MessageFault;
 use dynamo_sim::{Command, Moment, View, hold, reach};
 
-use super::{Input, Session};
+use super::{Session, UserInput};
 use crate::document::Document;
 use crate::document::player::Speed;
 use crate::selection::Selection;
@@ -82,7 +82,7 @@ impl Session {
     }
 
     /// While earlier clicks wait, a command at the moment on screen would overtake them.
-    pub(super) fn give_now(&mut self, input: Input) -> Result<(), String> {
+    pub(super) fn give_now(&mut self, input: UserInput) -> Result<(), String> {
         match self.rest().filter(|_| self.player.is_lagging()) {
             None => {
                 let race = self.race_of(&input);
@@ -95,7 +95,7 @@ impl Session {
         }
     }
 
-    pub(super) fn give_in_turn(&mut self, input: Input) -> Result<(), String> {
+    pub(super) fn give_in_turn(&mut self, input: UserInput) -> Result<(), String> {
         let Some(view) = self.rest().map(|rest| rest.view().clone()) else {
             return self.give(input);
         };
@@ -135,28 +135,30 @@ impl Session {
     /// Whether the command that was just given is a fault or a membership change.
     fn has_disturbed_cluster(&self) -> bool {
         let step = self.current_step().map(|index| &self.document.run.index().steps.all()[index]);
-        step.is_some_and(|step| step.kind == Kind::Fault)
+        step.is_some_and(|step| step.kind == StepKind::Fault)
             || self.player.stop().is_some_and(Stop::changes_membership)
     }
 }
 
 /// Whether the lagging picture has offered something that an earlier click has done already.
-fn is_repeated(input: &Input, rest: &View) -> bool {
+fn is_repeated(input: &UserInput, rest: &View) -> bool {
     let is_up = |node| rest.nodes.get(node).map(|node| node.is_up());
     match input {
-        Input::Command(Command::Crash(node)) => is_up(node) == Some(false),
-        Input::Command(Command::Restart(node)) => is_up(node) == Some(true),
-        Input::Command(Command::Heal) => reach::are_all_open(&rest.links),
-        Input::Command(Command::Message(_, MessageFault::Deliver)) => misses_message(input, rest),
+        UserInput::Command(Command::Crash(node)) => is_up(node) == Some(false),
+        UserInput::Command(Command::Restart(node)) => is_up(node) == Some(true),
+        UserInput::Command(Command::Heal) => reach::are_all_open(&rest.links),
+        UserInput::Command(Command::Message(_, MessageFault::Deliver)) => {
+            misses_message(input, rest)
+        }
         _ => false,
     }
 }
 
 /// Whether an input is aimed at a message that is not in flight.
-fn misses_message(input: &Input, view: &View) -> bool {
+fn misses_message(input: &UserInput, view: &View) -> bool {
     match input {
-        Input::WhatIf(sent, _) | Input::Hold(sent) => !view.flights.contains_key(sent),
-        Input::Command(Command::Message(message, _)) => {
+        UserInput::WhatIf(sent, _) | UserInput::Hold(sent) => !view.flights.contains_key(sent),
+        UserInput::Command(Command::Message(message, _)) => {
             view.flights.values().all(|flight| hold::reference(&flight.name) != Some(*message))
         }
         _ => false,

@@ -7,7 +7,7 @@ use dynamo_sim::Moment;
 use dynamo_sim::trace::EventId;
 
 use super::{Playback, Session};
-use crate::selection::why::{self, Answer, Asked, Side, Subject};
+use crate::selection::why::{self, Answer, Asked, Side, WhySubject};
 use crate::selection::{BeforeWhy, FocusChange};
 use crate::trace::order::Way;
 use crate::trace::stops;
@@ -75,7 +75,7 @@ impl Session {
             let own = self.selection_mut().focus.replace(explained.clone());
             FocusChange { own, explained }
         });
-        self.open_why(side, Subject::of(&run, question), moment);
+        self.open_why(side, WhySubject::of(&run, question), moment);
         self.selection_mut().before_why.focus = focus;
         self.show_ending(moment);
     }
@@ -93,9 +93,9 @@ impl Session {
     /// Completes a draft. Its confirmed causes are new steps, so the selected one is found again.
     fn confirm_story(&mut self) {
         let Some(draft) = why::open(self.pictured_run(), &self.selection) else { return };
-        let Subject::Draft(question) = &draft.asked.subject else { return };
+        let WhySubject::Draft(question) = &draft.asked.subject else { return };
         if let Some(asked) = &mut self.selection_mut().why {
-            asked.subject = Subject::Story(question.clone());
+            asked.subject = WhySubject::Story(question.clone());
         }
         let Some(selected) = draft.step() else { return };
         let Some(story) = self.current_answer() else { return };
@@ -107,7 +107,7 @@ impl Session {
         }
     }
 
-    fn open_why(&mut self, side: Side, subject: Subject, moment: Moment) {
+    fn open_why(&mut self, side: Side, subject: WhySubject, moment: Moment) {
         let now = self.playhead();
         let was_live = self.player.is_playing() && self.is_live();
         let before = BeforeWhy { moment: now, mode: self.mode(), was_live, focus: None };
@@ -130,7 +130,7 @@ impl Session {
             && let Some(moment) = step.picture.moment
             && let Some(asked) = &mut self.selection_mut().why
         {
-            asked.subject = Subject::Request { id, story: Some(story.question.clone()) };
+            asked.subject = WhySubject::Request { id, story: Some(story.question.clone()) };
             self.show_explained(None, moment);
         }
     }
@@ -140,11 +140,11 @@ impl Session {
         let run = self.pictured_run().clone();
         let now = self.playhead();
         let Some(asked) = &mut self.selection_mut().why else { return };
-        let Subject::Request { story: Some(question), .. } = asked.subject.clone() else {
+        let WhySubject::Request { story: Some(question), .. } = asked.subject.clone() else {
             return self.close_why();
         };
         let moment = stops::explanation(&run, &question).unwrap_or(now);
-        asked.subject = Subject::Story(question);
+        asked.subject = WhySubject::Story(question);
         self.show_explained(None, moment);
         self.show_ending(moment);
     }
@@ -173,7 +173,7 @@ impl Session {
     /// The steps of a selected request have followed the playhead. From now on they stay.
     fn open_selected_request(&mut self) {
         if let (None, Some(Pick::Request(id))) = (&self.selection.why, &self.selection.pick) {
-            let subject = Subject::Request { id: *id, story: None };
+            let subject = WhySubject::Request { id: *id, story: None };
             self.selection_mut().close();
             self.open_why(Side::Own, subject, self.playhead());
         }

@@ -3,7 +3,7 @@
 use super::Session;
 use crate::course::lecture::Presenter;
 use crate::course::paging::Phase;
-use crate::course::task::{Task, TaskKind};
+use crate::course::task::{GradedKind, GradedTask};
 
 impl Session {
     /// Whether the open lesson is somebody else's, from a link or an HTML file. Every practice set
@@ -41,12 +41,12 @@ impl Session {
     pub(super) fn show_answers(&mut self) {
         let Some(deck) = self.deck() else { return };
         let was_withheld = deck.is_withheld();
-        let tasks: Vec<Task> = deck.tasks_to_give_up().into_iter().cloned().collect();
+        let tasks: Vec<GradedTask> = deck.tasks_to_give_up().into_iter().cloned().collect();
         let study = deck.study.clone();
         self.user.grades.change(&study, &|results| {
             for task in &tasks {
                 // A question without any response would still ask for one.
-                let response = (task.kind != TaskKind::Exercise).then(String::new);
+                let response = (task.kind != GradedKind::Exercise).then(String::new);
                 results.note(task.number, false, response);
             }
         });

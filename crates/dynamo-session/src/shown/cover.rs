@@ -2,18 +2,18 @@
 
 use dynamo_core::Key;
 use dynamo_core::collections::Set;
-use dynamo_explain::steps::Subject;
+use dynamo_explain::steps::StepSubject;
 use dynamo_lessons::{Act, Lesson, Tab};
 use dynamo_sim::script::Trigger;
 use dynamo_sim::{Moment, Run, Script, Time, View};
 
+use super::ring_data::RingData;
 use crate::course::study::{Reader, Study};
 use crate::document::file::default_mode;
 use crate::selection::opening::first_key;
 use crate::selection::step_view::StepView;
 use crate::selection::{Mode, Selection};
 use crate::session::{Action, Playback, Session};
-use crate::shown::sight::Sight;
 use crate::trace::cluster::is_changing;
 use crate::trace::shared::SharedRun;
 
@@ -35,7 +35,7 @@ pub const COVERS: [(&str, usize); 10] = [
 ];
 
 /// The picture of a built-in lesson.
-pub fn of_lesson(name: &str, most_records: usize) -> Option<Sight> {
+pub fn of_lesson(name: &str, most_records: usize) -> Option<RingData> {
     let lesson = dynamo_lessons::named(name)?.ok()?;
     let Some(step) = COVERS.iter().find(|it| it.0 == name).map(|it| it.1 - 1) else {
         return Some(of_script(lesson.script, most_records));
@@ -44,19 +44,19 @@ pub fn of_lesson(name: &str, most_records: usize) -> Option<Sight> {
 }
 
 /// A lesson as it is when it asks for its first prediction, so the picture cannot answer that.
-pub fn before_prediction(name: &str) -> Option<Sight> {
+pub fn before_prediction(name: &str) -> Option<RingData> {
     let lesson = dynamo_lessons::named(name)?.ok()?;
     let asking = lesson.steps.iter().position(|step| !step.prediction.is_empty())?;
     Some(at(lesson, asking, Study::begins))
 }
 
-fn at(lesson: Lesson, step: usize, moment: fn(&Study, usize) -> Moment) -> Sight {
+fn at(lesson: Lesson, step: usize, moment: fn(&Study, usize) -> Moment) -> RingData {
     let selection = Selection::of(StepView::of(&lesson, step).mode, first_key(&lesson.script));
     let mut run = Run::begin(lesson.script.clone());
     let end = moment(&Study::new(None, lesson), step);
     run.approach(end.time + dynamo_core::Duration::micros(1), usize::MAX);
     let run = SharedRun::new(run);
-    Sight::at(&run, end.max(run.start()), &selection)
+    RingData::at(&run, end.max(run.start()), &selection)
 }
 
 /// Whether the open run is about a comparison of Merkle trees, and not about its fault.
@@ -68,7 +68,7 @@ fn is_merkle(session: &Session) -> bool {
 pub fn of_session(session: &Session) -> Session {
     let run = session.pictured_run();
     let differs =
-        run.index().steps.all().iter().position(|step| step.subject == Subject::TreesDiffer);
+        run.index().steps.all().iter().position(|step| step.subject == StepSubject::TreesDiffer);
     session.reduce(match differs.filter(|_| is_merkle(session)) {
         Some(step) => Action::Playback(Playback::GoTo(step)),
         None => {
@@ -112,7 +112,7 @@ fn interest(view: &View, key: Option<&Key>) -> usize {
 }
 
 /// The most interesting of the states before each command and at the end.
-fn of_script(script: Script, most_records: usize) -> Sight {
+fn of_script(script: Script, most_records: usize) -> RingData {
     let (key, end, mode) = (first_key(&script), script.horizon(), default_mode(&script, false));
     let commands = script.lines.iter().filter_map(|line| match line.trigger {
         Trigger::At(moment) => moment.time.as_micros().checked_sub(1).map(Time),
@@ -137,5 +137,5 @@ fn of_script(script: Script, most_records: usize) -> Sight {
             break;
         }
     }
-    Sight::at(&SharedRun::new(run), best.1, &Selection::of(mode, key))
+    RingData::at(&SharedRun::new(run), best.1, &Selection::of(mode, key))
 }

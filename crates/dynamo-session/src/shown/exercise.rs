@@ -8,7 +8,7 @@ pub mod lazy;
 mod messages;
 mod requests;
 
-use dynamo_lessons::{Act, Lesson, Step};
+use dynamo_lessons::{Act, Lesson, LessonStep};
 use dynamo_sim::script::{Line, OperationCommand};
 use dynamo_sim::{Command, Script, View};
 
@@ -40,7 +40,7 @@ pub type Entries = Vec<(String, String)>;
 
 /// The controls of a step with their labels, in order.
 pub fn controls(
-    step: &Step,
+    step: &LessonStep,
     run: &SharedRun,
     view: &View,
     entries: &Entries,
@@ -80,7 +80,7 @@ pub fn labels(outline: &Outline, exercise: usize, run: &SharedRun) -> Option<Vec
 }
 
 /// Whether the solution of a step has a blind write, and its controls therefore that switch.
-pub fn has_blind_write(step: &Step) -> bool {
+pub fn has_blind_write(step: &LessonStep) -> bool {
     let is_blind =
         |line: &Line| matches!(&line.command, Command::Operation(it) if requests::is_blind(it));
     matches!(&step.act, Act::Goal(goal) if goal.solution.iter().any(is_blind))

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use dynamo_analysis::causality::Question;
-use dynamo_check::audit::health::Outcome;
+use dynamo_check::audit::health::ClientOutcome;
 use dynamo_lab::health::variant::Variant;
 use dynamo_lab::health::{Interval, Timeline, interval_for};
 use dynamo_sim::script::{Trigger, Workload};
@@ -177,7 +177,7 @@ impl Report {
     pub fn latencies(&self) -> (&Interval, Vec<u64>) {
         let health = self.of[self.shown].health();
         let served =
-            health.responses(self.until()).iter().filter(|it| it.outcome != Outcome::Failed);
+            health.responses(self.until()).iter().filter(|it| it.outcome != ClientOutcome::Failed);
         (&self.runs[self.shown].1.total, served.map(|it| it.latency.as_micros()).collect())
     }
 
@@ -196,7 +196,7 @@ impl Report {
     }
 
     /// The action that explains the latest response with an outcome, in one of the runs.
-    pub fn why_latest(&self, run: usize, outcome: Outcome, until: Time) -> Option<Action> {
+    pub fn why_latest(&self, run: usize, outcome: ClientOutcome, until: Time) -> Option<Action> {
         // The ring does not show traffic that a lesson has added.
         if self.is_added {
             return None;

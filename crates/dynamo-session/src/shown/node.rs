@@ -27,7 +27,7 @@ pub fn suspicion(shown: &Shown, by: NodeId, suspect: NodeId, since: Time) -> Opt
     let records = trace.iter_from(trace.count_before(Moment::at(since)));
     let mut records = records.take_while(|(_, record)| record.moment.time == since);
     let (noted, subject) = records.find_map(|(id, record)| match &record.event {
-        TraceEvent::Noted { node, fact: Fact::SeemsDown { node: other, because } }
+        TraceEvent::Noted { node, fact: Fact::Suspected { node: other, because } }
             if (*node, *other) == (by, suspect) =>
         {
             Some((id, because))

@@ -10,8 +10,8 @@ use dynamo_explain::phrases::{Tone, setback, tone};
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{View, english};
 
-use super::sight::{Magnifier, Sight};
-use crate::document::replay::{Difference, Replayed, Verdict, latency, returned};
+use super::ring_data::{Magnifier, RingData};
+use crate::document::replay::{Difference, ReplayVerdict, Replayed, latency, returned};
 use crate::selection::{Mode, Selection};
 use crate::session::{Session, VALUES_STAY};
 use crate::trace::flags;
@@ -42,7 +42,7 @@ pub struct Side {
     /// The result of the command's request. A wrong one has the tone of an unknown one.
     pub result: Option<(Tone, String)>,
     /// Its ring.
-    pub sight: Sight,
+    pub sight: RingData,
 }
 
 impl Comparison {
@@ -70,7 +70,7 @@ impl Comparison {
             let unrepaired = request.and_then(|id| before_repair(run, view, id));
             let drawn = unrepaired.map_or_else(|| view.clone(), Rc::new);
             let events = run.events_at(drawn.moment);
-            let mut sight = Sight::new(run, drawn, events, &selection);
+            let mut sight = RingData::new(run, drawn, events, &selection);
             // A repair or a handoff may have followed the request, and would replace its arrows.
             sight.pick = request.filter(|id| view.requests.get(id).is_some()).map(Pick::Request);
             sight.magnifier = Magnifier::of(session, None);
@@ -93,7 +93,7 @@ impl Comparison {
 /// The heading and the sentence for the request that the user has asked about.
 fn answer(
     replayed: &Replayed,
-    verdict: &Verdict,
+    verdict: &ReplayVerdict,
     index: usize,
     difference: &Option<Difference>,
 ) -> (String, String) {
@@ -113,7 +113,7 @@ fn answer(
             with_reason("The result is the same.", replayed, replayed.premise.request.as_slice())
         }
     };
-    if let Verdict::Differs(first) = *verdict
+    if let ReplayVerdict::Differs(first) = *verdict
         && first != index
     {
         sentence +=
@@ -125,7 +125,7 @@ fn answer(
 /// The same for the turn at which a replay opens that is about no request.
 fn opening(
     replayed: &Replayed,
-    verdict: &Verdict,
+    verdict: &ReplayVerdict,
     difference: &Option<Difference>,
 ) -> (String, String) {
     let change = || replayed.change_of_latency(&replayed.turns[replayed.most_changed()]);
@@ -136,7 +136,7 @@ fn opening(
         }
         Some(difference) => format!("In the replay, {}.", difference.clause),
         None => match change() {
-            Some(change) if matches!(verdict, Verdict::Latency(_)) => {
+            Some(change) if matches!(verdict, ReplayVerdict::Latency(_)) => {
                 format!("No result differs, but in the replay {change}.")
             }
             Some(change) => format!("Only latencies change. At most, {change}."),
@@ -147,8 +147,8 @@ fn opening(
         },
     };
     let heading = match verdict {
-        Verdict::Differs(_) => "First difference",
-        Verdict::Latency(_) | Verdict::Same(_) => "Same results",
+        ReplayVerdict::Differs(_) => "First difference",
+        ReplayVerdict::Latency(_) | ReplayVerdict::Same(_) => "Same results",
     };
     (heading.into(), sentence)
 }

@@ -8,11 +8,11 @@ use dynamo_sim::script::{MessageFault, OperationKind};
 use dynamo_sim::trace::EventId;
 use dynamo_sim::{Command, TraceEvent};
 
+use super::ring_data::RingData;
 use crate::commands::merkle::Experiment;
 use crate::selection::topic::Topic;
 use crate::session::Session;
 use crate::shown::Shown;
-use crate::shown::sight::Sight;
 use crate::trace::cluster::are_connected;
 
 /// Where the view looks for a difference.
@@ -28,7 +28,7 @@ pub enum Scope {
 
 impl Scope {
     /// The exchange to show, unless the trees are shown as they are.
-    pub fn exchange(self, sight: &Sight) -> Option<Repair> {
+    pub fn exchange(self, sight: &RingData) -> Option<Repair> {
         let last = past_repairs(sight).last().copied();
         let acts = &sight.run.index().acts;
         let (past, later) =
@@ -56,7 +56,7 @@ impl Scope {
     }
 
     /// The search of an exchange on its way to a key, or else the trees as they are.
-    pub fn search(self, sight: &Sight, exchange: Option<Repair>, key: &Key) -> Option<Search> {
+    pub fn search(self, sight: &RingData, exchange: Option<Repair>, key: &Key) -> Option<Search> {
         let (run, view) = (sight.run.get(), &*sight.view);
         if let Some(repair) = exchange {
             let mut search = Search::of(&run, view, repair.nodes, sight.run.exchange(&repair), key);
@@ -112,25 +112,25 @@ pub fn caption(session: &Session, shown: &Shown) -> Option<String> {
 }
 
 /// The exchanges that have found a difference so far.
-pub fn past_repairs(sight: &Sight) -> &[Repair] {
+pub fn past_repairs(sight: &RingData) -> &[Repair] {
     let all = sight.run.index().steps.repairs();
     &all[..all.partition_point(|repair| (repair.id.0 as usize) < sight.events)]
 }
 
 /// Whether an exchange was still repairing a node of a later one, which then found only the rest.
-fn overlaps(sight: &Sight, earlier: &Repair, later: &Repair) -> bool {
+fn overlaps(sight: &RingData, earlier: &Repair, later: &Repair) -> bool {
     let end = || Some(sight.run.exchange(earlier)?.ended?.0);
     earlier.nodes.iter().any(|node| later.nodes.contains(node)) && end() > Some(later.moment.time)
 }
 
-fn is_get(sight: &Sight, command: EventId) -> bool {
+fn is_get(sight: &RingData, command: EventId) -> bool {
     matches!(sight.run.get().trace().get(command).map(|record| &record.event),
         Some(TraceEvent::CommandApplied { command: Command::Operation(operation), .. })
             if matches!(operation.kind, OperationKind::Get { .. }))
 }
 
 /// Two replicas of the focused key, and whether they differ in it.
-fn focused_pair(sight: &Sight) -> Option<([NodeId; 2], bool)> {
+fn focused_pair(sight: &RingData) -> Option<([NodeId; 2], bool)> {
     let (view, key) = (&sight.view, sight.focus.as_ref()?);
     let all = view.primaries(key);
     let [first, second] = *all.first_chunk()?;
@@ -141,7 +141,7 @@ fn focused_pair(sight: &Sight) -> Option<([NodeId; 2], bool)> {
 
 /// If a command is `repair`, an exchange that finds a difference, or else any. It prefers one
 /// about the focused key.
-fn manual(sight: &Sight, command: EventId, next: Option<&EventId>) -> Option<Repair> {
+fn manual(sight: &RingData, command: EventId, next: Option<&EventId>) -> Option<Repair> {
     let (run, index) = (sight.run.get(), sight.run.index());
     let TraceEvent::CommandApplied { command: Command::Repair(by), .. } =
         run.trace().get(command)?.event
@@ -151,7 +151,7 @@ fn manual(sight: &Sight, command: EventId, next: Option<&EventId>) -> Option<Rep
     let follows = |id: &EventId| *id > command && next.is_none_or(|next| id < next);
     let begun = index.exchanges.iter().copied().filter(follows).filter_map(|id| {
         let record = run.trace().get(id)?;
-        let TraceEvent::Noted { node, fact: Fact::ExchangeBegun { with, .. } } = record.event
+        let TraceEvent::Noted { node, fact: Fact::AntiEntropyStarted { with, .. } } = record.event
         else {
             return None;
         };

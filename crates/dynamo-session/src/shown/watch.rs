@@ -7,7 +7,7 @@ use dynamo_core::{ClientId, Key};
 use dynamo_sim::{Moment, View};
 
 use crate::session::Session;
-use crate::status::{Damage, Situation, Status};
+use crate::status::{ClusterStatus, Damage, Situation};
 use crate::trace::order;
 use crate::trace::shared::SharedRun;
 
@@ -37,12 +37,12 @@ pub struct Watch {
     inputs: Option<Inputs>,
     surveyed: Option<Surveyed>,
     damage: Damage,
-    status: Option<Rc<Status>>,
+    status: Option<Rc<ClusterStatus>>,
 }
 
 impl Watch {
     /// The status of a session, if it has one, given the cluster on screen.
-    pub fn status(&mut self, session: &Session, on_screen: &View) -> Option<Rc<Status>> {
+    pub fn status(&mut self, session: &Session, on_screen: &View) -> Option<Rc<ClusterStatus>> {
         if !session.offers().status {
             *self = Watch::default();
             return None;
@@ -67,7 +67,7 @@ impl Watch {
             let Inputs { is_playing, is_lagging, has_shortcuts, .. } = inputs;
             let situation =
                 Situation { run, in_turn, on_screen, is_playing, is_lagging, has_shortcuts };
-            self.status = Some(Rc::new(Status::of(situation, &self.damage)));
+            self.status = Some(Rc::new(ClusterStatus::of(situation, &self.damage)));
             self.inputs = Some(inputs);
         }
         self.status.clone()

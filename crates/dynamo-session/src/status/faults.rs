@@ -9,7 +9,7 @@ use dynamo_sim::script::Rate;
 use dynamo_sim::{Command, View, hold, reach};
 use itertools::Itertools;
 
-use super::{Concern, Problem, Remedy, named};
+use super::{ClusterProblem, Concern, Remedy, named};
 use crate::trace::hold::release;
 use crate::trace::shared::SharedRun;
 
@@ -25,12 +25,12 @@ fn words(fault: NodeFault) -> [&'static str; 3] {
 }
 
 /// All faults, the most serious first.
-pub(super) fn all(run: &SharedRun, view: &View) -> Vec<Problem> {
+pub(super) fn all(run: &SharedRun, view: &View) -> Vec<ClusterProblem> {
     listed(run, view, &|kind| kind.nodes(view))
 }
 
 /// Those that the status names. A node that is down is only that, until it restarts.
-pub(super) fn visible(run: &SharedRun, view: &View) -> Vec<Problem> {
+pub(super) fn visible(run: &SharedRun, view: &View) -> Vec<ClusterProblem> {
     listed(run, view, &|kind| {
         let mut nodes = kind.nodes(view);
         nodes.retain(|node| kind == NodeFault::Down || !NodeFault::Down.affects(view, *node));
@@ -42,7 +42,7 @@ fn listed(
     run: &SharedRun,
     view: &View,
     nodes_with: &dyn Fn(NodeFault) -> Vec<NodeId>,
-) -> Vec<Problem> {
+) -> Vec<ClusterProblem> {
     let mut all = Vec::new();
     let [down, of_machines @ ..] = NodeFault::ALL;
     all.extend(of_nodes(run, view, down, nodes_with(down)));
@@ -55,12 +55,17 @@ fn listed(
     all
 }
 
-fn fault(headline: String, remedies: Vec<Remedy>) -> Option<Problem> {
+fn fault(headline: String, remedies: Vec<Remedy>) -> Option<ClusterProblem> {
     (!remedies.is_empty())
-        .then(|| Problem { remedies, ..Problem::new(Concern::Fault, headline, "") })
+        .then(|| ClusterProblem { remedies, ..ClusterProblem::new(Concern::Fault, headline, "") })
 }
 
-fn of_nodes(run: &SharedRun, view: &View, kind: NodeFault, nodes: Vec<NodeId>) -> Option<Problem> {
+fn of_nodes(
+    run: &SharedRun,
+    view: &View,
+    kind: NodeFault,
+    nodes: Vec<NodeId>,
+) -> Option<ClusterProblem> {
     let [one, several, verb] = words(kind);
     // In the order of their crashes, so that a further crash moves no button.
     let crash = |node: &NodeId| {
@@ -77,7 +82,7 @@ fn of_nodes(run: &SharedRun, view: &View, kind: NodeFault, nodes: Vec<NodeId>) -
     fault(format!("{} {predicate}.", named(view, &nodes)), nodes.iter().map(remedy).collect())
 }
 
-fn partition(view: &View) -> Option<Problem> {
+fn partition(view: &View) -> Option<ClusterProblem> {
     if reach::are_all_open(&view.links) {
         return None;
     }
@@ -87,7 +92,7 @@ fn partition(view: &View) -> Option<Problem> {
     fault(headline.into(), vec![heal])
 }
 
-fn degraded_links(run: &SharedRun, view: &View) -> Option<Problem> {
+fn degraded_links(run: &SharedRun, view: &View) -> Option<ClusterProblem> {
     if view.links.are_only_cut() {
         return None;
     }
@@ -103,7 +108,7 @@ fn degraded_links(run: &SharedRun, view: &View) -> Option<Problem> {
     fault(headline, remedies)
 }
 
-fn held_messages(view: &View) -> Option<Problem> {
+fn held_messages(view: &View) -> Option<ClusterProblem> {
     let remedies = hold::held(view).filter_map(|(sent, flight)| {
         let receiver = Names::of(view).list(&[flight.name.to]);
         Some(Remedy::new(format!("Deliver to {receiver}"), release(view, sent)?))
@@ -117,7 +122,7 @@ fn held_messages(view: &View) -> Option<Problem> {
 }
 
 /// The settings under which replicas need not converge. They are the user's, so none has a remedy.
-pub(super) fn settings(view: &View) -> Vec<Problem> {
+pub(super) fn settings(view: &View) -> Vec<ClusterProblem> {
     let settings = &view.settings;
     let all = [
         (settings.loss != Rate::NEVER, "loss", "drops messages"),
@@ -126,7 +131,7 @@ pub(super) fn settings(view: &View) -> Vec<Problem> {
         (settings.config.detector == Detector::Contrary, "detector", "prevents handoff"),
     ];
     let problem = |(_, name, effect)| {
-        Problem::new(Concern::Setting, format!("The setting “{name}” {effect}."), "")
+        ClusterProblem::new(Concern::Setting, format!("The setting “{name}” {effect}."), "")
     };
     all.into_iter().filter(|(applies, ..)| *applies).map(problem).collect()
 }

@@ -8,7 +8,7 @@ use dynamo_sim::View;
 use dynamo_sim::trace::Ended;
 
 use super::survey::Survey;
-use super::{Concern, Problem, Remedy, quoted};
+use super::{ClusterProblem, Concern, Remedy, quoted};
 use crate::trace::hold::get;
 use crate::trace::shared::SharedRun;
 
@@ -18,7 +18,7 @@ pub(super) fn all(
     survey: &Survey<'_>,
     focus: Option<&Key>,
     client: ClientId,
-) -> Vec<Problem> {
+) -> Vec<ClusterProblem> {
     let is_acknowledged = |put: &RequestId| {
         view.requests.get(put).is_some_and(|it| matches!(it.ended, Some((_, Ended::Stored, _))))
     };
@@ -51,17 +51,19 @@ pub(super) fn all(
         (sentence(&back, "deleted value", "back"), "A client has to get it and delete it again."),
     ];
     all.into_iter()
-        .filter_map(|(headline, detail)| Some(Problem::new(Concern::Leftover, headline?, detail)))
+        .filter_map(|(headline, detail)| {
+            Some(ClusterProblem::new(Concern::Leftover, headline?, detail))
+        })
         .chain(conflicts(&survey.conflicts, focus, client))
         .collect()
 }
 
 /// The keys with siblings. The remedy merges the focused one first.
-fn conflicts(keys: &[&Key], focus: Option<&Key>, client: ClientId) -> Option<Problem> {
+fn conflicts(keys: &[&Key], focus: Option<&Key>, client: ClientId) -> Option<ClusterProblem> {
     let key = focus.filter(|focus| keys.contains(focus)).or(keys.first().copied())?;
     let subject = if keys.len() == 1 { quoted(key) } else { format!("{} keys", keys.len()) };
     let merge = Remedy::new(format!("Merge {}", quoted(key)), get(client, key, None));
-    Some(Problem {
+    Some(ClusterProblem {
         concern: Concern::Leftover,
         headline: format!("Replicas hold siblings of {subject}."),
         detail: "Only a client can merge them.".into(),

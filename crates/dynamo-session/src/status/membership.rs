@@ -6,19 +6,19 @@ use dynamo_explain::phrases::{Names, members};
 use dynamo_explain::steps::obstacles::{EVERY_MEMBER, failed_transfer};
 use dynamo_sim::{Command, View, english};
 
-use super::{Concern, Problem, Remedy, named};
+use super::{ClusterProblem, Concern, Remedy, named};
 use crate::commands::offers::is_offered;
 use crate::trace::shared::SharedRun;
 
 /// The change that is blocked when the next click applies, or else the one in the picture.
-pub(super) fn change(run: &SharedRun, in_turn: &View, on_screen: &View) -> Option<Problem> {
+pub(super) fn change(run: &SharedRun, in_turn: &View, on_screen: &View) -> Option<ClusterProblem> {
     blocked(run, in_turn).or_else(|| {
         let change = members::change(unfinished(on_screen)?, Names::of(on_screen));
-        Some(Problem::new(Concern::Changing, format!("In progress: {change}."), ""))
+        Some(ClusterProblem::new(Concern::Changing, format!("In progress: {change}."), ""))
     })
 }
 
-fn blocked(run: &SharedRun, view: &View) -> Option<Problem> {
+fn blocked(run: &SharedRun, view: &View) -> Option<ClusterProblem> {
     let stall = Stall::of(view)?;
     let Stall { change, missing, .. } = &stall;
     let (subject, detail) = match change {
@@ -37,7 +37,7 @@ fn blocked(run: &SharedRun, view: &View) -> Option<Problem> {
         is_offered(run, view, &command)
             .then(|| Remedy::new(format!("Remove {}", view.name(id)), command))
     };
-    Some(Problem {
+    Some(ClusterProblem {
         concern: Concern::Blocked,
         headline: format!("{subject} is waiting for {}.", named(view, missing)),
         detail,

@@ -1,6 +1,6 @@
 //! The hints that wait, and the replicas that stay out of date, with their causes.
 
-use dynamo_analysis::condition::{NodeFault, Obstacle};
+use dynamo_analysis::condition::{NodeFault, StorageObstacle};
 use dynamo_core::{ClientId, Key, NodeId, RequestId, Store, Timer};
 use dynamo_explain::steps::obstacles::repair_wait;
 use dynamo_explain::steps::versions;
@@ -8,13 +8,13 @@ use dynamo_sim::trace::DiskFault;
 use dynamo_sim::{Command, Moment, TraceEvent, View, english};
 
 use super::survey::{Gap, Survey};
-use super::{Concern, Problem, Remedy, distinct, named, quoted};
+use super::{ClusterProblem, Concern, Remedy, distinct, named, quoted};
 use crate::trace::cluster::{are_connected, is_running};
 use crate::trace::hold::get_through;
 use crate::trace::shared::SharedRun;
 
 /// The data that nodes hand over by themselves, once they can.
-pub(super) fn handoffs(view: &View, survey: &Survey<'_>) -> Vec<Problem> {
+pub(super) fn handoffs(view: &View, survey: &Survey<'_>) -> Vec<ClusterProblem> {
     let (mut owners, mut holders, mut problems) = (Vec::new(), Vec::new(), Vec::new());
     for hint in &survey.hints {
         if let Store::Hints(owner) = hint.store {
@@ -34,14 +34,14 @@ pub(super) fn handoffs(view: &View, survey: &Survey<'_>) -> Vec<Problem> {
             1 => format!("A hint for {owners} waits on {holders}."),
             count => format!("{count} hints for {owners} wait on {holders}."),
         };
-        problems.push(Problem::new(Concern::Handoff, headline, ""));
+        problems.push(ClusterProblem::new(Concern::Handoff, headline, ""));
     }
     problems.extend(old_copies(view, survey));
     problems
 }
 
 /// The replicas that their nodes delete as soon as every owner has confirmed its own.
-fn old_copies(view: &View, survey: &Survey<'_>) -> Option<Problem> {
+fn old_copies(view: &View, survey: &Survey<'_>) -> Option<ClusterProblem> {
     let holders: Vec<NodeId> = survey.misplaced.iter().map(|(node, _)| *node).collect();
     let headline = match holders.len() {
         0 => return None,
@@ -50,26 +50,30 @@ fn old_copies(view: &View, survey: &Survey<'_>) -> Option<Problem> {
     };
     let obstacle = survey.misplaced.iter().find_map(|&(holder, key)| {
         view.primaries(key).into_iter().find_map(|owner| {
-            let fault = Obstacle::between(view, holder, owner)?.predicate();
+            let fault = StorageObstacle::between(view, holder, owner)?.predicate();
             Some(format!("{} {fault}, and cannot confirm its own.", view.name(owner)))
         })
     });
-    Some(Problem::new(Concern::Handoff, headline, &obstacle.unwrap_or_default()))
+    Some(ClusterProblem::new(Concern::Handoff, headline, &obstacle.unwrap_or_default()))
 }
 
 /// The manual repairs that wait for a peer, or for time to pass. Playback can rest before their end.
-pub(super) fn open_repairs(view: &View, is_playing: bool) -> Vec<Problem> {
+pub(super) fn open_repairs(view: &View, is_playing: bool) -> Vec<ClusterProblem> {
     let mut problems = Vec::new();
     for (&node, state) in &view.nodes {
         if let Some(wait) = repair_wait(view, node) {
-            problems.push(Problem::new(
+            problems.push(ClusterProblem::new(
                 Concern::Blocked,
                 wait,
                 "After a timeout, it skips that peer.",
             ));
         } else if !is_playing && state.timers.contains_key(&Timer::Repair) {
             let headline = format!("The repair on {} is in progress.", view.name(node));
-            problems.push(Problem::new(Concern::Changing, headline, "Play to see how it ends."));
+            problems.push(ClusterProblem::new(
+                Concern::Changing,
+                headline,
+                "Play to see how it ends.",
+            ));
         }
     }
     problems
@@ -82,7 +86,7 @@ pub(super) fn replicas(
     survey: &Survey<'_>,
     focus: Option<&Key>,
     client: ClientId,
-) -> Vec<Problem> {
+) -> Vec<ClusterProblem> {
     let stays = |gap: &&Gap<'_>| {
         is_running(view, gap.node)
             && gap.hint.is_none_or(|holder| !are_connected(view, gap.node, holder))
@@ -106,7 +110,7 @@ pub(super) fn replicas(
         // Like its tile, this includes the keys for which it will get a hint.
         let keys = survey.gaps.iter().filter(|gap| gap.node == node).count();
         let headline = format!("{name} {}.", lack(run, view, gap, keys, focus));
-        Problem { concern: Concern::Stale, headline, detail: cause(view, gap), remedies }
+        ClusterProblem { concern: Concern::Stale, headline, detail: cause(view, gap), remedies }
     };
     distinct(gaps().map(|gap| gap.node).collect()).into_iter().map(problem).collect()
 }

@@ -1,5 +1,5 @@
 //! A student's work on lessons and practice sets. It follows one rule in a link, an HTML file and an
-//! embed: all of it is one [`Attempt`], which stays on the device.
+//! embed: all of it is one [`HomeworkAttempt`], which stays on the device.
 //!
 //! | file | decides |
 //! |---|---|
@@ -21,7 +21,7 @@ mod store;
 use std::cmp::Reverse;
 use std::rc::Rc;
 
-use dynamo_lessons::practice::Set;
+use dynamo_lessons::practice::PracticeSet;
 
 use crate::course::drill;
 use crate::course::hand_in::HandIn;
@@ -31,8 +31,8 @@ use crate::document::Document;
 use crate::session::Session;
 use crate::storage::library::{Scope, Storage};
 use attempt::ATTEMPT;
-pub use attempt::{Attempt, Note};
-pub use choice::Question;
+pub use attempt::{HomeworkAttempt, Note};
+pub use choice::ResumeQuestion;
 pub use embed::Address;
 use embed::{Embed, Host};
 pub use store::Keeping;
@@ -56,7 +56,7 @@ pub enum Setting {
 struct Work {
     study: Study,
     /// The attempt without its content, which another tab may change at any time.
-    attempt: Attempt,
+    attempt: HomeworkAttempt,
     /// The results in the session when they were last stored.
     results: Option<Rc<Results>>,
     exercise: Option<exercise::OpenExercise>,
@@ -73,7 +73,7 @@ enum State {
     NoLesson,
     /// Its author is trying it, which is nobody's homework.
     Trial(Study),
-    Asking(Rc<Question>),
+    Asking(Rc<ResumeQuestion>),
     Working(Box<Work>),
 }
 
@@ -148,12 +148,12 @@ impl Homework {
     }
 
     /// The attempt at the lesson that was open last.
-    pub(crate) fn attempt(&self) -> Option<Attempt> {
+    pub(crate) fn attempt(&self) -> Option<HomeworkAttempt> {
         Some(self.store.latest(&self.work()?.attempt))
     }
 
     /// Changes that attempt, and stores it.
-    fn change(&mut self, change: &mut dyn FnMut(&mut Attempt)) {
+    fn change(&mut self, change: &mut dyn FnMut(&mut HomeworkAttempt)) {
         self.adopt_attempt_of_tab();
         let State::Working(work) = &self.state else { return };
         let old = self.store.latest(&work.attempt);
@@ -270,7 +270,7 @@ impl Homework {
     }
 
     /// The problems of one set, or of any, that were left half done, and the step of the first open one.
-    pub fn unfinished_practice(&self, set: Option<Set>) -> Option<(Study, usize)> {
+    pub fn unfinished_practice(&self, set: Option<PracticeSet>) -> Option<(Study, usize)> {
         let mut attempts = self.store.on_device(&format!("{ATTEMPT}practice="));
         attempts.retain(|attempt| attempt.number.is_some());
         attempts.sort_by_key(|attempt| Reverse(attempt.changed));

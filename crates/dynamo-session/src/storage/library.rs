@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 use itertools::Itertools;
 
 pub(crate) use entry::{Content, Revision, revision};
-pub use entry::{Entry, Kind};
+pub use entry::{DocumentKind, Entry};
 pub(crate) use import::old_id;
 pub(crate) use summary::is_untouched;
 
@@ -55,7 +55,7 @@ pub struct Version {
 
 /// Where a listed document is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Status {
+pub enum DocumentStatus {
     /// In the browser's storage.
     Stored,
     /// Only in this tab, because that storage has refused it.
@@ -66,10 +66,10 @@ pub enum Status {
     Cleared,
 }
 
-impl Status {
+impl DocumentStatus {
     /// Whether the document is listed only so that its deletion can be undone.
     pub(crate) fn is_deleted(self) -> bool {
-        matches!(self, Status::Deleted | Status::Cleared)
+        matches!(self, DocumentStatus::Deleted | DocumentStatus::Cleared)
     }
 }
 
@@ -81,7 +81,7 @@ pub struct Listed {
     /// Its entry.
     pub entry: Entry,
     /// Where it is.
-    pub status: Status,
+    pub status: DocumentStatus,
 }
 
 /// All documents, as one tab sees them.
@@ -167,15 +167,19 @@ impl Library {
             add(deleted.row.clone());
         }
         for (id, entry) in self.originals(&names) {
-            add(Listed { id, entry, status: Status::Stored });
+            add(Listed { id, entry, status: DocumentStatus::Stored });
         }
         for id in ids(&names) {
             if let Some(entry) = self.stored(id) {
-                add(Listed { id: id.into(), entry, status: Status::Stored });
+                add(Listed { id: id.into(), entry, status: DocumentStatus::Stored });
             }
         }
         for (base, entry) in &self.unstored {
-            add(Listed { id: base.id.clone(), entry: entry.clone(), status: Status::Unstored });
+            add(Listed {
+                id: base.id.clone(),
+                entry: entry.clone(),
+                status: DocumentStatus::Unstored,
+            });
         }
         rows.into_values().sorted_by_key(|it| Reverse(it.entry.changed)).collect()
     }

@@ -18,7 +18,7 @@ mod trial;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use dynamo_sim::history::{Place, Tree};
+use dynamo_sim::history::{BranchTree, Place};
 
 use crate::course::study::Study;
 use crate::document::{Document, Handle};
@@ -26,7 +26,7 @@ use crate::selection::tool::Tool;
 use crate::session::{Action, Navigate, Notice, Select, Session};
 use crate::storage::homework::Homework;
 use crate::storage::library::{
-    Content, Entry, Kind, Library, Scope, Status, Version, is_untouched,
+    Content, DocumentKind, DocumentStatus, Entry, Library, Scope, Version, is_untouched,
 };
 use draft::Draft;
 pub use start::Arrival;
@@ -48,7 +48,7 @@ const FORKED: &str =
 /// What is stored of a document, in a form that is cheap to compare.
 #[derive(Clone, PartialEq)]
 enum Work {
-    Run(Rc<Tree>, Place),
+    Run(Rc<BranchTree>, Place),
     Lesson(Rc<str>),
 }
 
@@ -199,7 +199,7 @@ impl Workspace {
             }
             (binding, _) => {
                 let mut entry = Entry::of(&session);
-                let is_copy = binding.is_none() && entry.kind == Kind::Copy;
+                let is_copy = binding.is_none() && entry.kind == DocumentKind::Copy;
                 let titles =
                     [before.tree.trunk().title(), before.study().map(|it| &*it.lesson.title)];
                 if is_copy && titles.contains(&Some(&entry.title)) {
@@ -274,9 +274,9 @@ impl Workspace {
             return session.reduce(Navigate::Revisit(known.handle));
         }
         let next = match entry.content() {
-            Ok(Content::Run(saved)) => {
-                session.reduce(Select::Tool(None)).with_stored(*saved, entry.kind == Kind::Own)
-            }
+            Ok(Content::Run(saved)) => session
+                .reduce(Select::Tool(None))
+                .with_stored(*saved, entry.kind == DocumentKind::Own),
             Ok(Content::Lesson(lesson)) => session
                 .reduce(Navigate::Study(Box::new(Study::custom(&entry.text, *lesson)), 0))
                 .into_work()
@@ -300,18 +300,18 @@ impl Workspace {
 
     /// Deletes a document, and returns the state in which it is no longer open.
     pub fn delete(&mut self, session: &Session, id: &str) -> Session {
-        self.delete_all(session, &[id.into()], Status::Deleted)
+        self.delete_all(session, &[id.into()], DocumentStatus::Deleted)
     }
 
     /// The same for all untitled runs. Those that wait for room stay, because it is made for them.
     pub fn clear_untitled(&mut self, session: &Session) -> Session {
         let mut rows = self.library.list();
-        rows.retain(|row| row.status == Status::Stored && !row.entry.is_kept);
+        rows.retain(|row| row.status == DocumentStatus::Stored && !row.entry.is_kept);
         let ids: Vec<String> = rows.into_iter().map(|row| row.id).collect();
-        self.delete_all(session, &ids, Status::Cleared)
+        self.delete_all(session, &ids, DocumentStatus::Cleared)
     }
 
-    fn delete_all(&mut self, session: &Session, ids: &[String], status: Status) -> Session {
+    fn delete_all(&mut self, session: &Session, ids: &[String], status: DocumentStatus) -> Session {
         self.library.delete(ids, status);
         self.draft.take_if(|it| ids.contains(&it.version.id));
         let mut handles = Vec::new();

@@ -2,7 +2,7 @@
 
 use dynamo_analysis::overview::Mode;
 use dynamo_core::quorum::Quorum;
-use dynamo_sim::chance::Seed;
+use dynamo_sim::randomness::Seed;
 use dynamo_sim::{Script, Setup};
 
 /// A chapter.

@@ -10,13 +10,13 @@ mod writes;
 use dynamo_analysis::account::{Account, Statement, Words};
 use dynamo_analysis::replicas::{Notation, merged};
 use dynamo_core::{Key, NodeId, RequestId, Versioning};
-use dynamo_explain::steps::{Kind, Step, Subject, versions};
+use dynamo_explain::steps::{RunStep, StepKind, StepSubject, versions};
 use dynamo_sim::view::RequestView;
 use dynamo_sim::{View, english};
 
 use crate::selection::Mode;
 use crate::tour::chapter::Chapter;
-use crate::tour::prediction::Verdict;
+use crate::tour::prediction::PredictionVerdict;
 use crate::trace::shared::SharedRun;
 
 pub use markup::{Piece, pieces, unbroken};
@@ -30,7 +30,7 @@ pub struct Insight {
     /// Its reason.
     pub text: String,
     /// Whether the reader has predicted it.
-    pub verdict: Option<Verdict>,
+    pub verdict: Option<PredictionVerdict>,
     /// Whether the drawing of the quorums belongs to it.
     pub has_quorums: bool,
 }
@@ -97,29 +97,31 @@ impl Insight {
 }
 
 impl Scene<'_> {
-    fn of_key(&self, step: &Step) -> Option<Insight> {
+    fn of_key(&self, step: &RunStep) -> Option<Insight> {
         match step.kind {
-            Kind::Request | Kind::Hint
+            StepKind::Request | StepKind::Hint
                 if step.requests.iter().any(|it| *it != step.requests[0]) =>
             {
                 None
             }
-            Kind::Request
+            StepKind::Request
                 if matches!(
                     step.subject,
-                    Subject::Get(_) | Subject::Siblings | Subject::GetFailed
+                    StepSubject::Get(_) | StepSubject::Siblings | StepSubject::GetFailed
                 ) =>
             {
                 reads::get(self, self.request(step)?)
             }
-            Kind::Request | Kind::Hint => writes::put(self, self.request(step)?),
-            Kind::Handoff => writes::handoff(self, step),
-            Kind::ReadRepair | Kind::Comparison | Kind::Repair => reads::repair(self, step),
+            StepKind::Request | StepKind::Hint => writes::put(self, self.request(step)?),
+            StepKind::Handoff => writes::handoff(self, step),
+            StepKind::ReadRepair | StepKind::Comparison | StepKind::Repair => {
+                reads::repair(self, step)
+            }
             _ => faults::of(self, step),
         }
     }
 
-    fn request(&self, step: &Step) -> Option<&RequestView> {
+    fn request(&self, step: &RunStep) -> Option<&RequestView> {
         self.view.requests.get(step.requests.first()?).map(|it| &**it)
     }
 

@@ -27,7 +27,7 @@ pub enum Prediction {
 
 /// How an answer compares with what has happened.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Verdict {
+pub struct PredictionVerdict {
     /// Whether it came true.
     pub is_right: bool,
     /// That, and the answer that did.
@@ -37,14 +37,14 @@ pub struct Verdict {
 /// The verdict on an answer, and the result that it is about.
 #[derive(Debug, PartialEq)]
 pub(crate) struct Guess {
-    pub verdict: Verdict,
+    pub verdict: PredictionVerdict,
     pub run: SharedRun,
     pub end: Moment,
 }
 
 impl Guess {
     /// The verdict, while that result is the last one on screen.
-    pub(crate) fn at(&self, run: &SharedRun, now: Moment) -> Option<Verdict> {
+    pub(crate) fn at(&self, run: &SharedRun, now: Moment) -> Option<PredictionVerdict> {
         let steps = &run.index().steps;
         let is_shown = steps.over(now) == steps.over(self.end)
             && run.get().script().lines == self.run.get().script().lines;
@@ -80,7 +80,13 @@ impl Prediction {
     }
 
     /// The verdict on an answer, given the states before and after the step.
-    pub fn verdict(self, answer: usize, before: &View, after: &View, key: &Key) -> Verdict {
+    pub fn verdict(
+        self,
+        answer: usize,
+        before: &View,
+        after: &View,
+        key: &Key,
+    ) -> PredictionVerdict {
         let outcome = self.outcome(before, after, key);
         let is_right = outcome == Some(answer);
         let text = match outcome.map(|it| self.answers()[it]) {
@@ -88,7 +94,7 @@ impl Prediction {
             Some(it) => format!("The run says otherwise: {it}."),
             None => "None of the options came true.".into(),
         };
-        Verdict { is_right, text }
+        PredictionVerdict { is_right, text }
     }
 
     /// The answer that has come true, if any.

@@ -25,6 +25,7 @@ use dynamo_sim::machine::MachineFault;
 use dynamo_sim::script::{ContextChoice, OperationCommand, OperationKind, Setting};
 use dynamo_sim::{Command, View, hold};
 
+use super::examples::{Example, MERKLE_REPAIR};
 use crate::commands::presets::Preset;
 use crate::commands::presets::partition::{self, CLIENTS};
 use crate::commands::proposal;
@@ -32,7 +33,6 @@ use crate::merge::unmerged;
 use crate::selection::Mode;
 use crate::selection::look::Look;
 use crate::tour::chapter::Chapter;
-use crate::tour::famous::{Famous, MERKLE_REPAIR};
 use crate::tour::prediction::Prediction;
 use crate::trace::cluster::is_running;
 use crate::trace::shared::SharedRun;
@@ -69,7 +69,7 @@ pub enum Mechanism {
 
 /// What a step does.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Step {
+pub enum TourStep {
     /// Applies stages of commands, and plays them to their result.
     Do(Vec<Vec<Command>>),
     /// Puts with R = W = 1, and holds the write to one replica.
@@ -87,7 +87,7 @@ pub enum Step {
     /// Plays from the script's last command to its result.
     Resume,
     /// Opens an example and plays it.
-    Open(Famous),
+    Open(Example),
     /// Performs a one-click action.
     Preset(Preset),
     /// Puts this many new keys.
@@ -98,15 +98,15 @@ pub enum Step {
     End,
 }
 
-impl Step {
+impl TourStep {
     /// Whether the chapter has nothing more to show.
     pub fn ends_chapter(&self) -> bool {
-        matches!(self, Step::Enter(_) | Step::End)
+        matches!(self, TourStep::Enter(_) | TourStep::End)
     }
 
     /// The nodes whose power buttons together do the same.
     pub fn switched(&self) -> Vec<NodeId> {
-        let Step::Do(stages) = self else { return Vec::new() };
+        let TourStep::Do(stages) = self else { return Vec::new() };
         let nodes = stages.iter().flatten().map(|it| match it {
             Command::Crash(node) | Command::Restart(node) => Some(*node),
             _ => None,
@@ -127,13 +127,13 @@ pub struct Suggestion {
     /// What it promises to show. A step that only prepares another one promises nothing.
     pub mechanism: Option<Mechanism>,
     /// What it does.
-    pub step: Step,
+    pub step: TourStep,
     /// The chapter that it is part of.
     pub chapter: Chapter,
 }
 
 impl Suggestion {
-    fn with(label: impl Into<String>, question: &'static str, step: Step) -> Self {
+    fn with(label: impl Into<String>, question: &'static str, step: TourStep) -> Self {
         Suggestion {
             label: label.into(),
             question,
@@ -145,7 +145,7 @@ impl Suggestion {
     }
 
     fn new(label: impl Into<String>, question: &'static str, command: Command) -> Self {
-        Suggestion::with(label, question, Step::Do(vec![vec![command]]))
+        Suggestion::with(label, question, TourStep::Do(vec![vec![command]]))
     }
 
     fn showing(self, mechanism: Mechanism) -> Self {
@@ -161,7 +161,7 @@ impl Suggestion {
         match self.mechanism {
             Some(Mechanism::Summary) => Look::of(Mode::Key),
             Some(Mechanism::Siblings) => same.with(Tab::Versions),
-            _ if self.step == Step::Timestamps || self.step.ends_chapter() => Look::of(mode),
+            _ if self.step == TourStep::Timestamps || self.step.ends_chapter() => Look::of(mode),
             _ => same,
         }
     }
@@ -199,15 +199,19 @@ fn ending(chapter: Chapter) -> Suggestion {
     match chapter.next() {
         Some(next) => {
             let label = format!("chapter {}: {}", next.number(), next.row().heading);
-            Suggestion::with(label, question, Step::Enter(next))
+            Suggestion::with(label, question, TourStep::Enter(next))
         }
-        None => Suggestion::with("open the lessons", question, Step::End),
+        None => Suggestion::with("open the lessons", question, TourStep::End),
     }
 }
 
 fn step(facts: &Facts) -> Option<Suggestion> {
     if facts.has_later_commands() {
-        return Some(Suggestion::with("play the next step", "What happened next?", Step::Advance));
+        return Some(Suggestion::with(
+            "play the next step",
+            "What happened next?",
+            TourStep::Advance,
+        ));
     }
     let held = hold::held(facts.view).next().map(|(id, _)| id);
     let is_racing = held.is_some() && facts.chapter == Chapter::Quorums && facts.down().is_empty();
@@ -228,7 +232,7 @@ fn step(facts: &Facts) -> Option<Suggestion> {
         return Some(Suggestion::with(
             "let time pass",
             "What does the cluster do by itself?",
-            Step::Resume,
+            TourStep::Resume,
         ));
     }
     if facts.has_network_fault() {
@@ -257,7 +261,7 @@ fn repair(facts: &Facts) -> Option<Suggestion> {
     let example = Suggestion::with(
         "find one stale key among many",
         "What repairs a key that nobody reads?",
-        Step::Open(MERKLE_REPAIR),
+        TourStep::Open(MERKLE_REPAIR),
     );
     wipe(facts).or(Some(example.showing(Mechanism::AntiEntropy)))
 }
@@ -390,7 +394,7 @@ fn outage(facts: &Facts) -> Option<Suggestion> {
     {
         return Some(restart(facts, node));
     }
-    let all = Step::Do(vec![down.iter().copied().map(Command::Restart).collect()]);
+    let all = TourStep::Do(vec![down.iter().copied().map(Command::Restart).collect()]);
     let step = Suggestion::with(
         format!("restart {}", names(facts, &down)),
         "What happens when the replicas return?",
@@ -437,7 +441,7 @@ fn divergence(facts: &Facts) -> Option<Suggestion> {
         let merge = Suggestion::with(
             format!("merge {names}"),
             "Who decides what is in the basket?",
-            Step::Merge(read),
+            TourStep::Merge(read),
         );
         return Some(merge.showing(Mechanism::Merge));
     }
@@ -482,7 +486,7 @@ fn crash(facts: &Facts) -> Option<Suggestion> {
 }
 
 fn crash_all(facts: &Facts, nodes: &[NodeId], question: &'static str) -> Suggestion {
-    let step = Step::Do(vec![nodes.iter().copied().map(Command::Crash).collect()]);
+    let step = TourStep::Do(vec![nodes.iter().copied().map(Command::Crash).collect()]);
     Suggestion::with(format!("crash {}", names(facts, nodes)), question, step)
 }
 
@@ -504,6 +508,6 @@ fn wipe(facts: &Facts) -> Option<Suggestion> {
     let (config, node) = (&facts.view.settings.config, *facts.primaries.last()?);
     let is_due = facts.primaries.len() > 1 && config.read_repair && !facts.has_seen_data_loss();
     let label = format!("wipe {}’s disk", facts.view.name(node));
-    let step = Step::Do(vec![vec![Command::Wipe(node), Command::Restart(node)]]);
+    let step = TourStep::Do(vec![vec![Command::Wipe(node), Command::Restart(node)]]);
     is_due.then(|| Suggestion::with(label, "What if one of them gets a new, empty disk?", step))
 }

@@ -43,7 +43,7 @@ impl FindingRow {
 
 /// What all checks together say.
 #[derive(Debug, PartialEq)]
-pub struct Verdict {
+pub struct ChecksVerdict {
     /// The worst status among those that need attention, or else `ok`.
     pub status: &'static str,
     /// The answer.
@@ -52,9 +52,9 @@ pub struct Verdict {
     pub detail: &'static str,
 }
 
-impl Verdict {
+impl ChecksVerdict {
     /// The verdict on results that are ordered from the worst.
-    pub fn of(rows: &[FindingRow]) -> Verdict {
+    pub fn of(rows: &[FindingRow]) -> ChecksVerdict {
         let status =
             rows.first().filter(|row| row.needs_attention()).map_or("ok", |row| row.status);
         let checks =
@@ -76,7 +76,7 @@ impl Verdict {
                 "They look for wrong results, such as a lost write or a stale read. A fault or a conflict alone is none.",
             ),
         };
-        Verdict { status, title, detail }
+        ChecksVerdict { status, title, detail }
     }
 }
 
@@ -214,9 +214,9 @@ mod tests {
         );
         assert_eq!(rows.len(), dynamo_check::NAMES.len());
         assert!(rows[0].sentence.starts_with("Get c2.1 of key basket did not return put c1.1"));
-        assert_eq!(super::Verdict::of(&rows).title, "1 check found anomalies.");
+        assert_eq!(super::ChecksVerdict::of(&rows).title, "1 check found anomalies.");
         assert_eq!(
-            super::Verdict::of(&rows[1..]).status,
+            super::ChecksVerdict::of(&rows[1..]).status,
             "ok",
             "a pending check has found nothing"
         );
@@ -224,7 +224,7 @@ mod tests {
             [("violated", "1 check failed."), ("excused", "A fault broke 1 check.")]
         {
             let worse = [super::FindingRow { status, ..rows[0].clone() }, rows[0].clone()];
-            assert_eq!(super::Verdict::of(&worse).title, title);
+            assert_eq!(super::ChecksVerdict::of(&worse).title, title);
         }
     }
 

@@ -169,7 +169,7 @@ impl RunIndex {
             if let TraceEvent::OperationStarted(started) = &record.event {
                 self.learn(started.request, &started.key);
             }
-            if let TraceEvent::Noted { fact: Fact::ExchangeBegun { .. }, .. } = &record.event {
+            if let TraceEvent::Noted { fact: Fact::AntiEntropyStarted { .. }, .. } = &record.event {
                 self.exchanges.push(id);
             }
             if let TraceEvent::CommandApplied { .. } | TraceEvent::CommandRefused { .. } =

@@ -1,7 +1,7 @@
 //! The order of a run's commands, steps and events.
 
 use dynamo_core::{Key, RequestId};
-use dynamo_explain::steps::{Kind, Step, lines};
+use dynamo_explain::steps::{RunStep, StepKind, lines};
 use dynamo_sim::script::{Line, OperationCommand, Trigger};
 use dynamo_sim::trace::EventId;
 use dynamo_sim::{Command, Moment, Script, Time, TraceEvent};
@@ -39,7 +39,7 @@ fn result(run: &SharedRun, from: Moment, until: Moment) -> Moment {
 }
 
 /// The moment at which the script gives a step's first command.
-pub(crate) fn start(run: &SharedRun, step: &Step) -> Option<Moment> {
+pub(crate) fn start(run: &SharedRun, step: &RunStep) -> Option<Moment> {
     let run = run.get();
     let line = lines(run.trace(), step).next()?;
     if let Trigger::At(moment) = run.script().lines[line].trigger { Some(moment) } else { None }
@@ -57,9 +57,11 @@ pub(crate) fn last_command(run: &SharedRun) -> Moment {
 }
 
 /// Of the requests that are going on at a moment, the step that ends last.
-pub(crate) fn open_request(run: &SharedRun, now: Moment) -> Option<&Step> {
+pub(crate) fn open_request(run: &SharedRun, now: Moment) -> Option<&RunStep> {
     let steps = &run.index().steps;
-    steps.all()[steps.over(now)..].iter().rfind(|it| it.kind == Kind::Request && it.start <= now)
+    steps.all()[steps.over(now)..]
+        .iter()
+        .rfind(|it| it.kind == StepKind::Request && it.start <= now)
 }
 
 /// The start of the run, and of each step that waits for the results of those before it.
@@ -111,7 +113,7 @@ pub(crate) fn turns(run: &SharedRun) -> Vec<Turn> {
 pub(crate) fn interrupts_request(run: &SharedRun, at: Moment) -> bool {
     let steps = &run.index().steps;
     let unfinished = &steps.all()[steps.over(at)..];
-    unfinished.iter().any(|step| step.kind == Kind::Request && step.start.time < at.time)
+    unfinished.iter().any(|step| step.kind == StepKind::Request && step.start.time < at.time)
 }
 
 /// When the commands between two boundaries have their results, if that is after the second.
@@ -126,7 +128,7 @@ pub(crate) fn overrun(run: &SharedRun, from: Moment, next: Moment) -> Option<Mom
 }
 
 /// When the commands of a step have had their effects, or else when the next command is given.
-pub(crate) fn end_of_turn(run: &SharedRun, step: &Step) -> Moment {
+pub(crate) fn end_of_turn(run: &SharedRun, step: &RunStep) -> Moment {
     let moment = |id: &EventId| Some(run.get().trace().get(*id)?.moment);
     let (rest, last) = (stops::step(run, step), step.commands.last());
     let Some(from) = step.commands.first().and_then(moment) else { return rest };

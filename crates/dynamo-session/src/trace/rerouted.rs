@@ -11,7 +11,7 @@ pub(crate) fn first(run: &Run) -> Option<EventId> {
     run.trace().iter().find_map(|(id, record)| {
         let TraceEvent::Noted {
             node,
-            fact: Fact::HandsOn { request, to } | Fact::Chooses { request, to, .. },
+            fact: Fact::Forwarded { request, to } | Fact::CoordinatorChosen { request, to, .. },
         } = &record.event
         else {
             return None;

@@ -12,7 +12,7 @@ use dynamo_check::audit::health::Health;
 use dynamo_core::{ClientId, Duration, Key};
 use dynamo_explain::steps;
 use dynamo_explain::steps::obstacles::one_sided;
-use dynamo_explain::steps::{Caption, Ending, Kind, Repair};
+use dynamo_explain::steps::{Caption, Ending, Repair, StepKind};
 use dynamo_sim::history::admission::Admission;
 use dynamo_sim::script::MAX_TIME;
 use dynamo_sim::trace::{EVENT_WORK, EventId, Refused};
@@ -272,7 +272,7 @@ impl SharedRun {
         let mut text = None;
         // The state does not show a command until it has had its effect.
         let step = self.index.steps.resting(view.moment).filter(|it| held == Some(it.record));
-        let is_request = mode == Mode::Keys && step.is_some_and(|it| it.kind == Kind::Command);
+        let is_request = mode == Mode::Keys && step.is_some_and(|it| it.kind == StepKind::Command);
         // Nor does it show how a repair has ended.
         let ending = caption.as_ref().and_then(|caption| self.index.steps.ending(caption.id));
         let workload = self.index.loads.at(view.moment);

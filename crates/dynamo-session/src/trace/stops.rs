@@ -8,7 +8,7 @@ pub(crate) mod script;
 use dynamo_analysis::causality::Question;
 use dynamo_analysis::overview::Mode;
 use dynamo_core::{ClientId, Duration};
-use dynamo_explain::steps::{Step, explanation};
+use dynamo_explain::steps::{RunStep, explanation};
 use dynamo_lessons::{Act, End, Event, Lesson, ViewOption};
 use dynamo_sim::trace::{Access, EventId};
 use dynamo_sim::{Moment, Run, Time, View, hold};
@@ -176,7 +176,7 @@ pub(crate) fn response(run: &SharedRun, view: &View, client: ClientId) -> Moment
 }
 
 /// The still picture of a step.
-pub(crate) fn step(run: &SharedRun, step: &Step) -> Moment {
+pub(crate) fn step(run: &SharedRun, step: &RunStep) -> Moment {
     run.index().steps.rest(step)
 }
 

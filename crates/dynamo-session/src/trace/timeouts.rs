@@ -2,7 +2,7 @@
 
 use dynamo_core::Duration;
 use dynamo_sim::Setup;
-use dynamo_sim::chance::Seed;
+use dynamo_sim::randomness::Seed;
 
 /// How many round trips are drawn.
 const SAMPLES: usize = 200;

@@ -12,9 +12,9 @@ use std::rc::Rc;
 
 use dynamo_core::Key;
 use dynamo_session::address;
-use dynamo_session::session::{Action, Clock, Input, Navigate, Session};
+use dynamo_session::session::{Action, Clock, Navigate, Session, UserInput};
 use dynamo_session::shown::Shown;
-use dynamo_session::shown::sight::Sight;
+use dynamo_session::shown::ring_data::RingData;
 use dynamo_sim::{Command, Moment, Script, Setup, View};
 
 /// One animation frame at 60 Hz.
@@ -64,8 +64,8 @@ pub fn aimed(line: &str) -> Action {
 /// The button's action in free play, where a request comes from the form, which may choose its coordinator.
 pub fn submitted(line: &str) -> Action {
     match command(line) {
-        Action::InTurn(Input::Command(Command::Operation(request))) => {
-            Action::InTurn(Input::Request(request))
+        Action::InTurn(UserInput::Command(Command::Operation(request))) => {
+            Action::InTurn(UserInput::Request(request))
         }
         other => other,
     }
@@ -135,7 +135,7 @@ pub fn caption(session: &Session) -> String {
     if let Some(text) = session.player.fixed_caption() {
         return text.into();
     }
-    Sight::of(session, session.playhead()).caption(session.caption()).unwrap_or_default()
+    RingData::of(session, session.playhead()).caption(session.caption()).unwrap_or_default()
 }
 
 /// The labels of the steps.

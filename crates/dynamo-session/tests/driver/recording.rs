@@ -3,7 +3,7 @@
 use dynamo_scene::layout::Size;
 use dynamo_scene::shape::Item;
 use dynamo_session::session::{Action, Clock, Session};
-use dynamo_session::shown::sight::{Frame, Sight};
+use dynamo_session::shown::ring_data::{Frame, RingData};
 use dynamo_sim::Time;
 
 use crate::integration::driver::caption;
@@ -69,6 +69,6 @@ impl Recording {
 
 /// The shapes of a frame.
 pub fn shapes(frame: &Session, size: Size) -> Vec<Item> {
-    let sight = Sight { is_animated: true, ..Sight::of(frame, frame.playhead()) };
+    let sight = RingData { is_animated: true, ..RingData::of(frame, frame.playhead()) };
     sight.items(Frame { size, has_power: true })
 }

@@ -4,7 +4,7 @@ use dynamo_core::{Key, NodeId};
 use dynamo_scene::layout::Size;
 use dynamo_scene::shape::{Anchor, Item, Point, Shape};
 use dynamo_session::session::Session;
-use dynamo_session::shown::sight::{Frame, Sight};
+use dynamo_session::shown::ring_data::{Frame, RingData};
 
 pub fn has(item: &Item, class: &str) -> bool {
     item.class.split(' ').any(|it| it == class)
@@ -94,7 +94,7 @@ impl Picture {
     /// The stage of a session with `basket` in focus.
     pub fn of(session: &Session, size: Size) -> Self {
         let focus = Key::new("basket").ok();
-        let sight = Sight { focus, pick: None, ..Sight::of(session, session.playhead()) };
+        let sight = RingData { focus, pick: None, ..RingData::of(session, session.playhead()) };
         Picture { items: sight.items(Frame { size, has_power: true }), size }
     }
 

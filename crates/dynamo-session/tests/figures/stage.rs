@@ -6,8 +6,8 @@ use dynamo_scene::layout::Size;
 use dynamo_scene::shape::{Item, Touch};
 use dynamo_session::course::study::{Reader, Study};
 use dynamo_session::selection::Mode;
-use dynamo_session::session::{Action, Clock, Input, Navigate, Select, Session, Touring};
-use dynamo_session::shown::sight::{Frame, Sight};
+use dynamo_session::session::{Action, Clock, Navigate, Select, Session, Touring, UserInput};
+use dynamo_session::shown::ring_data::{Frame, RingData};
 use dynamo_session::tour::chapter::Chapter;
 use dynamo_sim::Script;
 use dynamo_sim::trace::EventId;
@@ -27,7 +27,7 @@ fn with_keys(lines: &str, mode: Mode) -> Session {
 }
 
 fn items(session: &Session, size: Size) -> Vec<Item> {
-    Sight::of(session, session.playhead()).items(Frame { size, has_power: false })
+    RingData::of(session, session.playhead()).items(Frame { size, has_power: false })
 }
 
 /// The text or else the title of a shape.
@@ -38,7 +38,7 @@ fn words(items: &[Item], id: &str) -> String {
 
 /// The label and the caption of the one step that a fault adds.
 fn fault(before: &Session, id: EventId, delay: Option<Duration>) -> Option<String> {
-    let after = before.reduce(Action::Now(Input::WhatIf(id, delay)));
+    let after = before.reduce(Action::Now(UserInput::WhatIf(id, delay)));
     let given = |it: &Session| {
         let steps = it.document.run.index().steps.all().iter();
         steps

@@ -8,7 +8,7 @@ use dynamo_session::commands::merkle::MerkleStep::{
 };
 use dynamo_session::commands::merkle::{Experiment, too_many_tokens};
 use dynamo_session::session::Navigate;
-use dynamo_session::shown::sight::Sight;
+use dynamo_session::shown::ring_data::RingData;
 use dynamo_session::shown::trees::{self, Scope};
 use dynamo_session::trace::cluster::is_recovering;
 
@@ -17,7 +17,7 @@ use crate::integration::driver::{self, after, waited};
 
 fn steps(session: &Session, steps: &[MerkleStep]) -> Session {
     steps.iter().fold(session.clone(), |session, step| {
-        let next = after(&session, Action::InTurn(Input::Merkle(*step)));
+        let next = after(&session, Action::InTurn(UserInput::Merkle(*step)));
         assert_eq!(next.selection.topic(), Topic::Merkle);
         assert_eq!(error(&next), "", "{step:?}");
         next
@@ -25,7 +25,7 @@ fn steps(session: &Session, steps: &[MerkleStep]) -> Session {
 }
 
 fn shown(session: &Session, scope: Scope) -> (Search, String) {
-    let sight = Sight::of(session, session.playhead());
+    let sight = RingData::of(session, session.playhead());
     let search =
         scope.search(&sight, scope.exchange(&sight), sight.focus.as_ref().unwrap()).unwrap();
     let headline = search.headline(&sight.view, sight.events);
@@ -133,7 +133,7 @@ fn a_button_that_cannot_work_says_what_it_needs() {
         (&["crash n3", "c1 put basket milk"], Compare, "cannot reach each other"),
     ];
     for (lines, step, needed) in cases {
-        let refused = press(&played(lines, Topic::Merkle), Input::Merkle(step));
+        let refused = press(&played(lines, Topic::Merkle), UserInput::Merkle(step));
         assert!(error(&refused).contains(needed), "{lines:?}: {}", error(&refused));
     }
 }
@@ -145,7 +145,7 @@ fn each_button_takes_its_turn_is_one_undo_and_survives_a_reload() {
     for step in [AddKeys, MissWrite, Compare, Wipe] {
         let before = script(&patient);
         patient = steps(&patient, &[step]);
-        hasty = waited(&hasty.reduce(Action::InTurn(Input::Merkle(step))), 100);
+        hasty = waited(&hasty.reduce(Action::InTurn(UserInput::Merkle(step))), 100);
         assert_eq!(script(&patient.reduce(Action::Undo)), before);
         let reloaded = Session::default().reduce(Navigate::Open(Box::new(hasty.autosave())));
         assert_eq!(script(&reloaded), script(&patient));
@@ -163,7 +163,7 @@ fn each_missed_write_is_another_stale_key_of_the_same_tree() {
 #[test]
 fn periodic_plays_up_to_the_repair() {
     let missed = steps(&played(&[], Topic::Merkle), &[AddKeys, MissWrite]);
-    let repaired = driver::animated(&missed, Action::InTurn(Input::Merkle(Periodic)));
+    let repaired = driver::animated(&missed, Action::InTurn(UserInput::Merkle(Periodic)));
     let (_, headline) = shown(&repaired, Scope::Cluster);
     assert!(headline.starts_with("1 stale key"), "{headline}");
     assert_eq!(steps(&repaired, &[Periodic]).playhead().time, repaired.playhead().time);
@@ -207,7 +207,7 @@ fn only_what_reaches_a_disk_is_shown_as_repaired() {
         (overlapping, "This search had to copy all ", "equal"),
     ] {
         let (sight, (search, _)) =
-            (Sight::of(&session, session.playhead()), shown(&session, Scope::Cluster));
+            (RingData::of(&session, session.playhead()), shown(&session, Scope::Cluster));
         let (_, text) =
             search.described(sight.run.get().trace(), &sight.view, sight.events, (800.0, 500.0));
         assert!(text.starts_with(start) && !text.contains(absent), "{text}");
@@ -233,7 +233,8 @@ fn a_change_to_another_key_is_told_once_with_its_reason() {
         (&["c1 put basket a", "c2 put basket b"], Some("has siblings")),
         (&["c1 put basket a", "c1 delete basket"], Some("is deleted")),
     ] {
-        let press = |session: &Session| session.reduce(Action::InTurn(Input::Merkle(MissWrite)));
+        let press =
+            |session: &Session| session.reduce(Action::InTurn(UserInput::Merkle(MissWrite)));
         let first = press(&steps(&played(lines, Topic::Merkle), &[AddKeys]));
         let key = first.selection.focus.as_ref().unwrap().as_str();
         let expected = reason.map(|why| format!("This uses “{key}”, because “basket” {why}."));
@@ -246,7 +247,7 @@ fn a_change_to_another_key_is_told_once_with_its_reason() {
 fn a_sibling_is_not_said_to_replace_a_concurrent_version() {
     let conflict = played(&["c1 put basket a", "c2 put basket b"], Topic::Merkle);
     let session = steps(&conflict, &[MissWrite, Compare]);
-    let sight = Sight::of(&session, session.playhead());
+    let sight = RingData::of(&session, session.playhead());
     let (search, _) = shown(&session, Scope::Cluster);
 
     let picture =
@@ -262,7 +263,7 @@ fn a_low_picture_has_room_for_the_repaired_values() {
     let session = steps(&start, &[AddKeys, MissWrite, Compare]);
     let (search, _) = shown(&session, Scope::Cluster);
     assert_eq!(search.levels.len(), 2);
-    let sight = Sight::of(&session, session.playhead());
+    let sight = RingData::of(&session, session.playhead());
     for (width, lowest) in [(360.0, 212), (580.0, 176)] {
         for height in (lowest..400).step_by(4).map(f64::from) {
             let size = (width, height);

@@ -10,7 +10,7 @@ use super::*;
 
 /// Adds keys, and gives each node 128 tokens.
 pub fn first_clicks(session: &Session) -> Session {
-    let before = press(session, Input::AddKeys(48));
+    let before = press(session, UserInput::AddKeys(48));
     let after = press(&before, Preset::Tokens(128));
     let (cluster, text) = (view(&after), caption(&after));
     if let Some((down, _)) = cluster.nodes.iter().find(|(_, node)| !node.is_up()) {
@@ -47,7 +47,7 @@ fn shares_need_no_keys_and_the_hashed_ring_is_the_one_of_the_replay() {
     let start = played(&[], Topic::AllKeys);
     assert_eq!(on_stage(&press(&start, Preset::Tokens(8)), "moved")[0], "17–28%");
     let hashed = with_one_hashed_token(&view(&start).ring).unwrap();
-    assert_eq!(spread(&hashed), spread(&view(&press(&start, Input::Tokens(1))).ring));
+    assert_eq!(spread(&hashed), spread(&view(&press(&start, UserInput::Tokens(1))).ring));
 }
 
 #[test]
@@ -77,7 +77,7 @@ fn a_weight_without_effect_says_why_and_many_tokens_give_it_one() {
 #[test]
 fn one_hashed_token_can_be_tried_after_many() {
     let many = first_clicks(&played(&[], Topic::AllKeys));
-    let tried = press(&many, Input::Tokens(1));
+    let tried = press(&many, UserInput::Tokens(1));
     assert_eq!((share_range(&view(&tried).ring), view(&tried).minted.len()), ([3, 30], 48));
     assert_eq!(tried.selection.topic(), Topic::AllKeys);
     assert_eq!(script(&tried.reduce(Action::Undo)), script(&many));
@@ -92,19 +92,19 @@ fn hashed_tokens_have_shares_before_and_after_and_no_count_contradicts_them() {
             tile.contains(&format!("{}%", share(&ring, member.node)))
         })
     };
-    let even = press(&played(&[], Topic::AllKeys), Input::AddKeys(48));
+    let even = press(&played(&[], Topic::AllKeys), UserInput::AddKeys(48));
     assert!(!has_shares(&even) && caption(&even).contains("Nodes store from"));
-    let hashed = press(&even, Input::Tokens(1));
+    let hashed = press(&even, UserInput::Tokens(1));
     assert_eq!(caption(&hashed), "Every replica is current. Nodes own 3–30% of the ring.");
-    let many = press(&hashed, Input::Tokens(128));
+    let many = press(&hashed, UserInput::Tokens(128));
     assert!(caption(&many).contains("17–23%, against 3–30%"), "{}", caption(&many));
-    let more_keys = press(&many, Input::AddKeys(48));
+    let more_keys = press(&many, UserInput::AddKeys(48));
     assert_eq!(caption(&more_keys), "Every replica is current. Nodes own 17–23% of the ring.");
     let joined = press(&hashed, Preset::AddNode);
     assert!([&hashed, &many, &more_keys, &joined].into_iter().all(has_shares));
 
     // More tokens are not flattered.
-    let unlucky = press(&press(&hashed, Input::Tokens(8)), Input::Tokens(32));
+    let unlucky = press(&press(&hashed, UserInput::Tokens(8)), UserInput::Tokens(32));
     assert_eq!(
         caption(&unlucky),
         "With 32 tokens each, nodes own 12–24%; with 8, 17–25%. This random draw is less even."

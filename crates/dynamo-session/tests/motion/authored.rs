@@ -4,7 +4,7 @@ use dynamo_explain::steps::notes::Note;
 use dynamo_session::host::figure;
 use dynamo_session::selection::Mode;
 use dynamo_session::session::{Clock, Playback, Select, Session};
-use dynamo_session::tour::famous;
+use dynamo_session::tour::examples;
 use dynamo_session::trace::order::Way;
 
 use crate::integration::driver::recording::Recording;
@@ -46,7 +46,7 @@ fn assert_all_are_read(session: &Session) {
 
 #[test]
 fn figure_3_tells_both_concurrent_writes_once_and_in_order() {
-    let example = famous::RUNS.iter().find(|example| example.name == "figure-3").unwrap();
+    let example = examples::RUNS.iter().find(|example| example.name == "figure-3").unwrap();
     let session = opened(example.script());
     assert_all_are_read(&session);
     let lines = watched(&session);
@@ -80,7 +80,7 @@ fn first_simultaneous_and_short_captions_are_read_in_every_mode() {
 #[test]
 #[ignore = "slow"]
 fn every_caption_of_an_example_is_read() {
-    for example in famous::RUNS {
+    for example in examples::RUNS {
         let _case = Case(example.name.into());
         assert_all_are_read(&opened(example.script()));
     }

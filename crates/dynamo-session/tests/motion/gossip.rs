@@ -6,7 +6,7 @@ use dynamo_core::NodeId;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::selection::Mode;
 use dynamo_session::selection::topic::Topic;
-use dynamo_session::session::{Action, Clock, Input, Select, Session};
+use dynamo_session::session::{Action, Clock, Select, Session, UserInput};
 use itertools::Itertools;
 
 use super::modes::{EARLIER, Viewing, watch_twice};
@@ -14,7 +14,7 @@ use super::{PUT, assert_dial, sizes, unwatched};
 use crate::integration::driver::recording::{Recording, TICK, shapes};
 use crate::integration::driver::{after, caption, cluster, command, view};
 
-const ADD_NODE: Action = Action::InTurn(Input::Preset(Preset::AddNode));
+const ADD_NODE: Action = Action::InTurn(UserInput::Preset(Preset::AddNode));
 const ANY_ACTION: [usize; 2] = [15_000, 6_000];
 
 fn gossip_after(lines: &[&str]) -> Session {
@@ -72,7 +72,8 @@ fn each_hop_has_its_caption_and_its_time_after_ordinary_free_play() {
 
 #[test]
 fn hops_are_followed_with_the_keys_and_tokens_that_other_modes_have_left() {
-    let inputs = [Input::AddKeys(48), Input::Tokens(128), Preset::Weight(NodeId(5), 2).into()];
+    let inputs =
+        [UserInput::AddKeys(48), UserInput::Tokens(128), Preset::Weight(NodeId(5), 2).into()];
     let before = inputs.into_iter().fold(gossip_after(&[]), |session, input| {
         session.reduce(Action::InTurn(input)).at_result()
     });

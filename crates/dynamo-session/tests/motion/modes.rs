@@ -6,8 +6,8 @@ use dynamo_scene::stage::{Layer, Trail};
 use dynamo_session::commands::merkle::MerkleStep;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::selection::Mode;
-use dynamo_session::session::{Action, Input, Select, Session};
-use dynamo_session::shown::sight::{Frame, Sight};
+use dynamo_session::session::{Action, Select, Session, UserInput};
+use dynamo_session::shown::ring_data::{Frame, RingData};
 use dynamo_sim::TraceEvent;
 use itertools::Itertools;
 
@@ -54,7 +54,7 @@ impl Viewing {
     pub fn assert_motion(&self) {
         const EVERY: usize = 5;
         let pictures = self.recording.frames.iter().step_by(EVERY).map(|frame| {
-            let sight = Sight { is_animated: true, ..Sight::of(frame, frame.playhead()) };
+            let sight = RingData { is_animated: true, ..RingData::of(frame, frame.playhead()) };
             sight.layers(Frame::default(), &mut Trail::default(), [Layer::Messages])
         });
         let stays =
@@ -65,7 +65,7 @@ impl Viewing {
 }
 
 fn add_keys(count: u16) -> Action {
-    Action::InTurn(Input::AddKeys(count))
+    Action::InTurn(UserInput::AddKeys(count))
 }
 
 #[test]
@@ -114,7 +114,11 @@ fn what_a_mode_does_not_draw_takes_no_time_and_gives_the_same_run() {
 #[test]
 fn a_missed_write_keeps_the_limits_of_any_action() {
     let before = unwatched(&[PUT]).reduce(Select::View(Tab::Merkle));
-    watch_twice(&before, &Action::InTurn(Input::Merkle(MerkleStep::MissWrite)), [15_000, 6_000]);
+    watch_twice(
+        &before,
+        &Action::InTurn(UserInput::Merkle(MerkleStep::MissWrite)),
+        [15_000, 6_000],
+    );
 }
 
 #[test]

@@ -2,7 +2,7 @@
 
 use dynamo_scene::layout::Size;
 use dynamo_scene::shape::{Item, Point, Shape};
-use dynamo_session::shown::sight::{Frame, Sight};
+use dynamo_session::shown::ring_data::{Frame, RingData};
 
 use crate::integration::driver::shapes::has;
 use crate::integration::driver::{after_all, opened};
@@ -11,7 +11,7 @@ const FIGURE_2: &str = r#"setup nodes=7 n=3 r=2 w=2 coordinator=first seed=7 nam
 
 fn picture(lines: &[&str], size: Size) -> Vec<Item> {
     let session = after_all(&opened(FIGURE_2), lines);
-    Sight::of(&session, session.playhead()).items(Frame { size, has_power: true })
+    RingData::of(&session, session.playhead()).items(Frame { size, has_power: true })
 }
 
 /// The middle one of a head's three corners.

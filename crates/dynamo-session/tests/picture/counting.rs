@@ -4,7 +4,7 @@ use dynamo_core::Strictness;
 use dynamo_core::quorum::Quorum;
 use dynamo_session::session::Session;
 use dynamo_session::tour::chapter::free_play;
-use dynamo_sim::chance::Seed;
+use dynamo_sim::randomness::Seed;
 use dynamo_sim::trace::{Doubt, Ended};
 use dynamo_sim::{Run, Script};
 
@@ -79,6 +79,6 @@ fn a_get_of_all_replicas_waits_for_a_slow_one_and_playback_rests_there() {
     let bar = picture.find("quorum.plate").and_then(|it| it.title.clone()).unwrap_or_default();
     assert!(bar.starts_with("R = 3") && bar.ends_with("n3 ✓"), "{bar}");
     let caption =
-        dynamo_session::shown::sight::Sight::of(&session, session.playhead()).caption(None);
+        dynamo_session::shown::ring_data::RingData::of(&session, session.playhead()).caption(None);
     assert_eq!(caption.as_deref(), Some("c1 gets A. n3 was slow, so n4 became n3’s fallback."));
 }

@@ -8,8 +8,8 @@ use dynamo_core::Key;
 use dynamo_core::id::Subject;
 use dynamo_scene::layout::Size;
 use dynamo_session::commands::presets::Preset;
-use dynamo_session::session::{Action, Input, Select, Session};
-use dynamo_session::shown::sight::{Frame, Sight};
+use dynamo_session::session::{Action, Select, Session, UserInput};
+use dynamo_session::shown::ring_data::{Frame, RingData};
 use dynamo_sim::trace::EventId;
 use dynamo_sim::{TraceEvent, View};
 
@@ -111,11 +111,14 @@ fn nothing_covers_anything_at_the_end_of_a_step() {
             );
         }
         if let Some(write) = last_write(&session).filter(|_| dice.below(4) == 0) {
-            session = after(&session, Action::Now(Input::Hold(write)));
+            session = after(&session, Action::Now(UserInput::Hold(write)));
         }
         for (index, step) in session.document.run.index().steps.all().iter().enumerate() {
-            let sight =
-                Sight { focus: Some(focus.clone()), pick: None, ..Sight::of(&session, step.end) };
+            let sight = RingData {
+                focus: Some(focus.clone()),
+                pick: None,
+                ..RingData::of(&session, step.end)
+            };
             let size = size(&mut dice);
             let picture = Picture { items: sight.items(Frame { size, has_power: true }), size };
             let case = format!(

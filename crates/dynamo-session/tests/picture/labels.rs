@@ -4,7 +4,7 @@ use dynamo_analysis::pick::Pick;
 use dynamo_core::Key;
 use dynamo_scene::layout::Size;
 use dynamo_session::session::{Navigate, Playback, Select, Session, Touring};
-use dynamo_session::shown::sight::{Frame, Sight};
+use dynamo_session::shown::ring_data::{Frame, RingData};
 use dynamo_session::tour::chapter::Chapter;
 use dynamo_sim::{Moment, Time};
 
@@ -18,7 +18,7 @@ fn free_play(lines: &str) -> Session {
     lines.split("; ").fold(Session::default(), |session, line| after(&session, command(line)))
 }
 
-fn drawn(sight: Sight, size: Size) -> Picture {
+fn drawn(sight: RingData, size: Size) -> Picture {
     Picture { items: sight.items(Frame { size, has_power: true }), size }
 }
 
@@ -86,7 +86,7 @@ fn the_key_is_whole_and_a_conflict_has_one_place() {
     for size in [SIZES[0], PHONES[0]] {
         let mut places = Vec::new();
         for step in &session.document.run.index().steps.all()[1..] {
-            let sight = Sight { focus: focus.clone(), ..Sight::of(&session, step.end) };
+            let sight = RingData { focus: focus.clone(), ..RingData::of(&session, step.end) };
             let picture = Picture { items: sight.items(Frame { size, has_power: true }), size };
             assert_eq!(
                 picture.find("key.name").and_then(|it| it.shape.text()),
@@ -123,7 +123,8 @@ fn messages_travel_outside_the_tiles_of_their_sender_and_receiver() {
     let session = free_play("c1 put basket milk via n1");
     let mut seen = 0;
     for micros in (0..session.playhead().time.as_micros()).step_by(700) {
-        let sight = Sight { is_animated: true, ..Sight::of(&session, Moment::at(Time(micros))) };
+        let sight =
+            RingData { is_animated: true, ..RingData::of(&session, Moment::at(Time(micros))) };
         for size in [SIZES[0], PHONES[0]] {
             let picture = Picture { items: sight.items(Frame { size, has_power: true }), size };
             for message in picture.items.iter().filter(|it| has(it, "carrier")) {
@@ -204,7 +205,7 @@ fn the_name_of_a_coordinator_touches_its_tile_or_has_a_line_to_it() {
         let session = free_play(&format!("c1 put {key} milk"));
         let put = view(&session).requests.values().find_map(|put| put.coordinator);
         let tile = format!("node.{}", put.expect("a coordinator"));
-        let picture = drawn(Sight::of(&session, session.playhead()), Size::new(390.0, 287.0));
+        let picture = drawn(RingData::of(&session, session.playhead()), Size::new(390.0, 287.0));
         assert!(picture.find("coordinator.word").is_some(), "{key}");
         let touches = picture.bounds(&tile).shrunk(-4.0).overlaps(picture.bounds("coordinator"));
         assert!(touches || picture.find("coordinator.tether").is_some(), "{key}");
@@ -218,7 +219,7 @@ fn a_request_that_has_its_result_shows_no_timeout() {
     let end = put.ended.as_ref().expect("a result").0;
     let picked = session.reduce(Select::Pick(Some(Pick::Request(put.started.request))));
     let timer = |time| {
-        let sight = Sight::of(&picked, Moment::end_of(time));
+        let sight = RingData::of(&picked, Moment::end_of(time));
         drawn(sight, Size::new(900.0, 600.0)).find("timer.0.name").is_some()
     };
     assert!(timer(Time(end.as_micros() / 2)));

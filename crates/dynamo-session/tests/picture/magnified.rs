@@ -4,8 +4,8 @@ use std::f64::consts::TAU;
 
 use dynamo_core::Key;
 use dynamo_scene::shape::Point;
-use dynamo_session::session::Input;
-use dynamo_session::shown::sight::{Frame, Magnifier, Sight};
+use dynamo_session::session::UserInput;
+use dynamo_session::shown::ring_data::{Frame, Magnifier, RingData};
 
 use super::*;
 use crate::integration::driver::checks::geometry::faults;
@@ -18,11 +18,11 @@ const EMBED: Size = Size::new(800.0, 432.0);
 const WIDE: Size = Size::new(730.0, 479.0);
 const RINGS: [&str; 2] = ["positions=even", "strategy=1 tokens=1"];
 
-fn sight(session: &Session) -> Sight {
-    Sight { has_links: true, ..Sight::of(session, session.playhead()) }
+fn sight(session: &Session) -> RingData {
+    RingData { has_links: true, ..RingData::of(session, session.playhead()) }
 }
 
-fn draw(sight: &Sight, size: Size) -> Picture {
+fn draw(sight: &RingData, size: Size) -> Picture {
     Picture { items: sight.items(Frame { size, has_power: true }), size }
 }
 
@@ -117,7 +117,7 @@ fn the_true_ring_stays_where_it_has_values_or_positions_are_the_point() {
         for size in [LAPTOP, PHONE] {
             assert!(
                 draw(&sight, size).items
-                    == draw(&Sight { magnifier: None, ..sight.clone() }, size).items
+                    == draw(&RingData { magnifier: None, ..sight.clone() }, size).items
             );
         }
     }
@@ -138,7 +138,7 @@ fn every_key_lies_directly_before_its_first_replica() {
     for (ring, keys) in RINGS.into_iter().flat_map(|ring| [(ring, 10), (ring, 60)]) {
         let sight = sight(&after(
             &with_setup(&format!("nodes=14 {ring}")),
-            Action::InTurn(Input::AddKeys(keys)),
+            Action::InTurn(UserInput::AddKeys(keys)),
         ));
         for size in [LAPTOP, PHONE] {
             let picture = draw(&sight, size);
@@ -189,7 +189,7 @@ fn a_panel_or_an_export_keeps_the_form_and_the_seats() {
     let session = hinted("nodes=8 positions=even", "basket");
     let within = |room: Size, size| {
         draw(
-            &Sight {
+            &RingData {
                 magnifier: Magnifier::of(&session, Some((room.width, room.height))),
                 ..sight(&session)
             },
@@ -218,9 +218,9 @@ fn the_primaries_of_both_rings_have_tiles_throughout_a_change() {
         let key = keys.find(|key| primaries(key).concat().contains(&node)).unwrap();
         let mut seats = Vec::new();
         for micros in (10_000..end.playhead().time.as_micros()).step_by(50_000) {
-            let sight = Sight {
+            let sight = RingData {
                 focus: Some(key.clone()),
-                ..Sight::of(&end, dynamo_sim::Moment::at(dynamo_sim::Time(micros)))
+                ..RingData::of(&end, dynamo_sim::Moment::at(dynamo_sim::Time(micros)))
             };
             if sight.view.ring == view(&start).ring {
                 let picture = draw(&sight, PHONE);
@@ -229,14 +229,14 @@ fn the_primaries_of_both_rings_have_tiles_throughout_a_change() {
             }
         }
         let member = if node == NodeId(13) { &end } else { &start };
-        let seat = draw(&Sight { focus: Some(key), ..sight(member) }, PHONE).node(node);
+        let seat = draw(&RingData { focus: Some(key), ..sight(member) }, PHONE).node(node);
         assert!(seats.len() > 1 && seats.iter().all(|other| *other == seat), "{change}");
     }
 }
 
 #[test]
 fn stripes_are_named_and_one_token_is_offered_where_values_do_not_fit() {
-    let sight = Sight {
+    let sight = RingData {
         offers_one_token: true,
         ..sight(&hinted("nodes=8 strategy=1 tokens=128", "basket"))
     };
@@ -261,7 +261,7 @@ fn an_outage_beside_a_chart_has_only_its_headline() {
         after(&hinted("nodes=5 positions=even", "basket"), Action::in_turn(Preset::Partition));
     let texts = |is_brief| {
         let picture = draw(
-            &Sight { is_brief, mode: dynamo_session::selection::Mode::Keys, ..sight(&session) },
+            &RingData { is_brief, mode: dynamo_session::selection::Mode::Keys, ..sight(&session) },
             LAPTOP,
         );
         picture

@@ -7,14 +7,14 @@ use std::f64::consts::TAU;
 
 use dynamo_analysis::condition::{Copies, has_departed};
 use dynamo_analysis::pick::Pick;
-use dynamo_analysis::replicas::{Role, Status, statuses};
+use dynamo_analysis::replicas::{NodeRole, ReplicaStatus, statuses};
 use dynamo_core::{Key, Message, NodeId, Store};
 use dynamo_scene::layout::{Size, angle_of};
 use dynamo_scene::shape::{Item, Point, Shape};
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::selection::Mode;
-use dynamo_session::session::{Action, Input, Navigate, Select, Session};
-use dynamo_session::shown::sight::{Frame, Sight};
+use dynamo_session::session::{Action, Navigate, Select, Session, UserInput};
+use dynamo_session::shown::ring_data::{Frame, RingData};
 use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::{Moment, Time, TraceEvent, View};
 
@@ -23,7 +23,7 @@ use super::{SIZES, check_node_reach, check_room};
 use crate::integration::driver::{Case, Dice, after, after_all, command, opened, view, with_setup};
 
 fn picture(session: &Session, mode: Mode, size: Size) -> Picture {
-    let sight = Sight { mode, ..Sight::of(session, session.playhead()) };
+    let sight = RingData { mode, ..RingData::of(session, session.playhead()) };
     Picture { items: sight.items(Frame { size, has_power: true }), size }
 }
 
@@ -74,11 +74,13 @@ fn expected(view: &View, key: &Key) -> Vec<(String, String)> {
     for row in statuses(view, key) {
         let node = &view.nodes[&row.node];
         let state = match row.status {
-            Status::Current | Status::Sibling if is_outdone(row.node) => Some("stale"),
-            Status::Current => Some("current"),
-            Status::Sibling => Some("sibling"),
-            Status::Stale => Some("stale"),
-            _ => matches!(row.role, Role::Primary { .. }).then_some("missing"),
+            ReplicaStatus::Current | ReplicaStatus::Sibling if is_outdone(row.node) => {
+                Some("stale")
+            }
+            ReplicaStatus::Current => Some("current"),
+            ReplicaStatus::Sibling => Some("sibling"),
+            ReplicaStatus::Stale => Some("stale"),
+            _ => matches!(row.role, NodeRole::Primary { .. }).then_some("missing"),
         };
         let hints = node.hints().filter(|it| it.1 == key).map(|_| "hint");
         all.extend(state.into_iter().chain(hints).map(|it| (row.node.to_string(), it.into())));
@@ -274,7 +276,7 @@ fn action(view: &View, dice: &mut Dice) -> Action {
     match (dice.below(16), down) {
         (0..=2, _) => command(&format!("c{client} put k{key} v{} context none", dice.below(9))),
         (3, _) => command(&format!("c1 put k{key} v{}", dice.below(9))),
-        (4, _) => Action::InTurn(Input::AddKeys(8)),
+        (4, _) => Action::InTurn(UserInput::AddKeys(8)),
         (5 | 6, _) => Action::in_turn(Preset::AddNode),
         (7 | 8, _) => Action::in_turn(Preset::RemoveNode(node)),
         (9, _) => Action::in_turn(Preset::Tokens(dice.pick(&[1, 4]))),
@@ -298,7 +300,7 @@ fn every_dot_count_and_arrow_is_what_the_nodes_store_or_did() {
             4 + seed % 5
         );
         let start = with_setup(&fields).reduce(Select::Mode(Mode::Keys));
-        let mut session = after(&start, Action::InTurn(Input::AddKeys(dice.pick(&[5, 24]))));
+        let mut session = after(&start, Action::InTurn(UserInput::AddKeys(dice.pick(&[5, 24]))));
         for _ in 0..12 {
             let (before, old) = (view(&session), picture(&session, Mode::Keys, SIZES[0]));
             session = after(&session, action(&before, &mut dice));
@@ -366,7 +368,7 @@ fn following_a_run_record_by_record_gives_the_same_inventory_as_reading_the_disk
 fn a_healthy_cluster_shows_no_damage_while_writes_are_in_flight() {
     let session = after(
         &Session::default().reduce(Select::Mode(Mode::Keys)),
-        Action::InTurn(Input::AddKeys(48)),
+        Action::InTurn(UserInput::AddKeys(48)),
     );
     for millis in 0..170 {
         let then = session.paused_at(Moment::at(Time(millis * 1_000)));
@@ -483,9 +485,10 @@ fn one_key_names_the_other_keys_and_counts_them_on_their_nodes() {
 fn a_new_weight_or_new_tokens_are_compared_with_the_state_before_the_click() {
     let start = after(
         &Session::default().reduce(Select::Mode(Mode::Keys)),
-        Action::InTurn(Input::AddKeys(48)),
+        Action::InTurn(UserInput::AddKeys(48)),
     );
-    for action in [Action::in_turn(Preset::Weight(NodeId(5), 3)), Action::InTurn(Input::Tokens(32))]
+    for action in
+        [Action::in_turn(Preset::Weight(NodeId(5), 3)), Action::InTurn(UserInput::Tokens(32))]
     {
         let session = after(&start, action);
         let (before, now) = (view(&start), view(&session));
@@ -503,7 +506,7 @@ fn a_new_weight_or_new_tokens_are_compared_with_the_state_before_the_click() {
 fn changes_that_waited_for_each_other_are_counted_from_before_the_first() {
     let start = after(
         &Session::default().reduce(Select::Mode(Mode::Keys)),
-        Action::InTurn(Input::AddKeys(48)),
+        Action::InTurn(UserInput::AddKeys(48)),
     );
     let before = view(&start);
     for lines in [

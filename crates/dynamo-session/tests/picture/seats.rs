@@ -4,7 +4,7 @@ use dynamo_core::Key;
 use dynamo_scene::layout::Seats;
 use dynamo_scene::shape::Point;
 use dynamo_session::session::Navigate;
-use dynamo_session::shown::sight::{Frame, Sight};
+use dynamo_session::shown::ring_data::{Frame, RingData};
 use dynamo_sim::Moment;
 
 use super::*;
@@ -30,21 +30,21 @@ fn keys(session: &Session) -> Vec<Key> {
     view.nodes.keys().map(first_of).collect()
 }
 
-fn sight(session: &Session) -> Sight {
-    Sight::of(session, session.playhead())
+fn sight(session: &Session) -> RingData {
+    RingData::of(session, session.playhead())
 }
 
-fn draw(sight: &Sight, size: Size) -> Picture {
+fn draw(sight: &RingData, size: Size) -> Picture {
     Picture { items: sight.items(Frame { size, has_power: true }), size }
 }
 
 /// The middles of the clients' tiles, which grow and shrink with what they show.
-fn places(sight: &Sight, size: Size) -> Vec<Option<Point>> {
+fn places(sight: &RingData, size: Size) -> Vec<Option<Point>> {
     let picture = draw(sight, size);
     CLIENTS.iter().map(|id| picture.find(id).map(|_| picture.bounds(id).centre())).collect()
 }
 
-fn have_moved(before: &Sight, after: &Sight, size: Size) -> bool {
+fn have_moved(before: &RingData, after: &RingData, size: Size) -> bool {
     let mut pairs = places(before, size).into_iter().zip(places(after, size));
     pairs.any(|(old, new)| old.zip(new).is_some_and(|(old, new)| old.distance(new) > 36.0))
 }
@@ -91,7 +91,7 @@ fn basket_keeps_c1_at_the_upper_right_and_c2_at_the_left() {
         for size in STAGES {
             let layout = seated.layout(size);
             let without_seats =
-                |sight: &Sight| Seats::of(&sight.view, Size { seats: Seats::NONE, ..layout });
+                |sight: &RingData| Seats::of(&sight.view, Size { seats: Seats::NONE, ..layout });
             // Only on seven nodes does Partition need c2 in the lower corner.
             let is_as_before = layout.seats == without_seats(&seated)
                 || nodes == 7 && layout.seats == without_seats(&divided);
@@ -115,7 +115,7 @@ fn clients_stay_where_a_partition_has_moved_them_until_the_key_changes() {
         check_at(&divided, &view(&divided), size);
         assert!(have_moved(&sight(&start), &sight(&divided), size));
         assert!(!have_moved(&sight(&divided), &sight(&healed), size));
-        assert!(!have_moved(&sight(&start), &Sight::of(&healed, start.playhead()), size));
+        assert!(!have_moved(&sight(&start), &RingData::of(&healed, start.playhead()), size));
         let [fresh, used] = [&start, &healed].map(|session| sight(&session.reduce(other.clone())));
         assert!(!have_moved(&fresh, &used, size));
     }
@@ -133,7 +133,7 @@ fn they_also_stay_if_the_partition_came_before_any_request() {
 #[test]
 fn a_built_in_lesson_has_no_seats() {
     let action = asked("#lesson=the-hint-that-comes-home").expect("a lesson");
-    let sight = Sight::of(&Session::default().reduce(action), Moment::default());
+    let sight = RingData::of(&Session::default().reduce(action), Moment::default());
     assert_eq!(sight.layout(STAGES[0]), STAGES[0]);
 }
 

@@ -6,12 +6,12 @@ use std::collections::BTreeSet;
 use dynamo_analysis::pick::Pick;
 use dynamo_core::{Endpoint, Key, NodeId, Versions};
 use dynamo_explain::phrases::Names;
-use dynamo_explain::steps::Step;
+use dynamo_explain::steps::RunStep;
 use dynamo_scene::shape::Item;
 use dynamo_session::selection::Mode;
 use dynamo_session::session::{Navigate, Playback, Select, Session};
-use dynamo_session::shown::sight::{Frame, Sight};
-use dynamo_session::tour::famous::RUNS;
+use dynamo_session::shown::ring_data::{Frame, RingData};
+use dynamo_session::tour::examples::RUNS;
 use dynamo_sim::View;
 use dynamo_sim::hold::is_held;
 use dynamo_sim::trace::{Access, Ended};
@@ -22,7 +22,7 @@ const SEEDS: u64 = 12;
 
 /// The end of a step, as a viewer has it.
 struct Still<'a> {
-    step: &'a Step,
+    step: &'a RunStep,
     view: &'a View,
     items: &'a [Item],
     session: &'a Session,
@@ -222,7 +222,7 @@ pub fn check_steps(session: &Session, name: &str) -> BTreeSet<&'static str> {
             continue;
         }
         let session = &session.reduce(Playback::GoTo(index));
-        let mut sight = Sight::of(session, session.playhead());
+        let mut sight = RingData::of(session, session.playhead());
         sight.pick = sight.overlapped().map(Pick::Request);
         let caption = run.caption(&sight.view, None);
         let caption = caption.unwrap_or_else(|| panic!("{name}: no caption for {step:?}"));

@@ -7,7 +7,7 @@ use dynamo_scene::layout::Size;
 use dynamo_scene::shape::Item;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::session::Action;
-use dynamo_session::shown::sight::{Frame, Sight};
+use dynamo_session::shown::ring_data::{Frame, RingData};
 use dynamo_sim::{Moment, Time};
 use itertools::Itertools;
 
@@ -64,7 +64,7 @@ fn a_version_has_one_text_and_no_other_version_has_it() {
         ));
         let mut conflicts = 0;
         for millis in (0..125).step_by(6) {
-            let sight = Sight::of(&session, Moment::at(Time(millis * 1_000)));
+            let sight = RingData::of(&session, Moment::at(Time(millis * 1_000)));
             for size in SIZES.into_iter().chain([Size::new(730.0, 540.0), Size::new(390.0, 287.0)])
             {
                 let items = sight.items(Frame { size, has_power: true });
@@ -97,7 +97,7 @@ fn a_key_is_named_even_if_a_tile_covers_its_position() {
         keys.into_iter().cartesian_product([Size::new(838.0, 730.0), SIZES[1], SIZES[2]])
     {
         let sight =
-            Sight { focus: Key::new(focus).ok(), ..Sight::of(&session, session.playhead()) };
+            RingData { focus: Key::new(focus).ok(), ..RingData::of(&session, session.playhead()) };
         let picture = Picture { items: sight.items(Frame { size, has_power: true }), size };
         for key in keys.into_iter().filter(|key| *key != focus) {
             assert_eq!(text(&picture.items, &format!("key.label.{key}")), key, "{focus} {size:?}");

@@ -3,8 +3,8 @@
 use dynamo_analysis::causality::Question;
 use dynamo_analysis::pick::Pick;
 use dynamo_core::{NodeId, RequestId};
-use dynamo_session::commands::premise::choices::menu;
 use dynamo_session::commands::presets::Preset;
+use dynamo_session::commands::what_if::choices::menu;
 use dynamo_session::merge::unmerged;
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::selection::topic::Topic;

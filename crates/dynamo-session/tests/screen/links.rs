@@ -6,7 +6,7 @@ use dynamo_lab::health::variant::Variant;
 use dynamo_session::address::options::{Screen, with_options};
 use dynamo_session::address::repair::Repaired;
 use dynamo_session::address::{embedded_fragment, left_out};
-use dynamo_session::commands::premise::Premise;
+use dynamo_session::commands::what_if::WhatIf;
 use dynamo_session::session::{Branching, Explain, Layer, Playback, Replaying, Select, Session};
 use dynamo_sim::{Moment, Time};
 
@@ -22,7 +22,7 @@ fn asking_why(session: &Session) -> Session {
 /// A put that the reader sees without the crash before it.
 fn without_crash() -> Session {
     let why = asking_why(&clicked(&["crash n3", "c1 put basket milk"]));
-    let premise = Premise::without(vec![0], Some(results(&why)[0].1));
+    let premise = WhatIf::without(vec![0], Some(results(&why)[0].1));
     let replay = why.reduce(Replaying::Open(premise)).reduce(Replaying::Simulate);
     assert_eq!(replay.layers(), [Layer::Why, Layer::Replay]);
     replay
@@ -101,7 +101,7 @@ fn no_option_opens_a_layer_in_a_lesson_or_an_embed_or_a_replay_under_traffic() {
     );
 
     let busy = traffic("clients=1 rate=5 keys=2", 1);
-    let premise = Premise::new(vec![("n", "2".into())]);
+    let premise = WhatIf::new(vec![("n", "2".into())]);
     let other = clicked(&["c1 get basket"]).reduce(Replaying::Open(premise));
     let forged = followed(&format!("{}{}&tool=log", link(&busy), Screen::of(&other)));
     assert_eq!((forged.layers(), script(&forged)), (vec![], script(&busy)));

@@ -5,13 +5,13 @@ use std::collections::BTreeSet;
 
 use dynamo_analysis::overview::Rumour;
 use dynamo_analysis::replicas;
-use dynamo_analysis::replicas::{Role, statuses};
+use dynamo_analysis::replicas::{NodeRole, statuses};
 use dynamo_core::NodeId;
 use dynamo_scene::layout::Size;
 use dynamo_session::commands::merkle::{Experiment, MerkleStep};
 use dynamo_session::selection::topic::Topic;
-use dynamo_session::session::{Action, Input, Playback, Select, Session};
-use dynamo_session::status::{Concern, Problem};
+use dynamo_session::session::{Action, Playback, Select, Session, UserInput};
+use dynamo_session::status::{ClusterProblem, Concern};
 use dynamo_sim::reach::{are_connected, is_running};
 use dynamo_sim::{Command, View};
 
@@ -31,7 +31,7 @@ fn numbers(text: &str) -> Vec<u32> {
 }
 
 /// On how many keys the status says that a node is behind.
-fn behind(problems: &[Problem], node: NodeId) -> Option<u32> {
+fn behind(problems: &[ClusterProblem], node: NodeId) -> Option<u32> {
     let mut stale = problems.iter().filter(|problem| problem.concern == Concern::Stale);
     let text = stale.find_map(|problem| problem.headline.strip_prefix(&format!("{node} ")))?;
     Some(text.strip_prefix("is behind on ").map_or(1, |count| numbers(count)[0]))
@@ -43,13 +43,13 @@ fn is_omitted(view: &View, node: NodeId) -> bool {
     !is_running(view, node) || hints.any(|(owner, ..)| owner == node)
 }
 
-fn check_one_key(session: &Session, problems: &[Problem], seen: &mut Seen) {
+fn check_one_key(session: &Session, problems: &[ClusterProblem], seen: &mut Seen) {
     let (view, key) = (view(session), session.selection.focus.clone().unwrap_or_else(key));
     let copies = session.document.run.copies(&view, &key);
     for row in statuses(&view, &key) {
         let is_marked = !texts(session, WIDE, &format!("node.{}.lacks", row.node)).is_empty();
-        let is_stale = row.status == replicas::Status::Stale
-            && matches!(row.role, Role::Primary { .. })
+        let is_stale = row.status == replicas::ReplicaStatus::Stale
+            && matches!(row.role, NodeRole::Primary { .. })
             && copies.lack(row.node).is_some_and(|lack| !lack.is_on_its_way);
         if (is_marked || is_stale) && !is_omitted(&view, row.node) && copies.erased.is_empty() {
             assert!(behind(problems, row.node).is_some(), "{} in {problems:?}", row.node);
@@ -58,7 +58,7 @@ fn check_one_key(session: &Session, problems: &[Problem], seen: &mut Seen) {
     }
 }
 
-fn check_all_keys(session: &Session, problems: &[Problem], seen: &mut Seen) {
+fn check_all_keys(session: &Session, problems: &[ClusterProblem], seen: &mut Seen) {
     let (view, caption) = (view(session), caption(session));
     let placement = session.document.run.placement(&view, None).clone();
     let (mut all, mut reached) = (0, 0);
@@ -91,7 +91,7 @@ fn check_all_keys(session: &Session, problems: &[Problem], seen: &mut Seen) {
     }
 }
 
-fn check_merkle(session: &Session, problems: &[Problem], seen: &mut Seen) {
+fn check_merkle(session: &Session, problems: &[ClusterProblem], seen: &mut Seen) {
     let view = view(session);
     let difference = Experiment::of(&session.document.run, &view, &key()).difference;
     let mut remedies = problems.iter().flat_map(|problem| &problem.remedies);
@@ -136,7 +136,7 @@ pub fn assert_agrees(session: &Session) -> Seen {
 }
 
 /// Presses one remedy of a problem.
-fn assert_helps(session: &Session, problem: &Problem, dice: &mut Dice) {
+fn assert_helps(session: &Session, problem: &ClusterProblem, dice: &mut Dice) {
     let remedy = &problem.remedies[dice.below(problem.remedies.len())];
     let pressed = session.reduce(Select::Topic(Topic::OneKey));
     let pressed = pressed.reduce(Action::in_turn(remedy.command.clone())).at_result();
@@ -162,8 +162,8 @@ fn walk(seed: u64) -> Seen {
         session = session.reduce(Select::Topic(dice.pick(&Topic::ALL)));
         let steps = [MerkleStep::MissWrite, MerkleStep::Wipe, MerkleStep::Compare];
         let action = match dice.below(10) {
-            0 => Action::InTurn(Input::AddKeys(6)),
-            1 | 2 => Action::InTurn(Input::Merkle(dice.pick(&steps))),
+            0 => Action::InTurn(UserInput::AddKeys(6)),
+            1 | 2 => Action::InTurn(UserInput::Merkle(dice.pick(&steps))),
             _ => click(&session, &mut dice, number),
         };
         session = session.reduce(action).at_result();

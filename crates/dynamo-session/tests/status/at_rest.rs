@@ -7,7 +7,7 @@ use dynamo_session::selection::{Mode, why};
 use dynamo_session::session::{Action, Explain, Navigate, Playback, Select, Session};
 use dynamo_session::shown::Shown;
 use dynamo_session::shown::health::Report;
-use dynamo_session::shown::sight::{Frame, Sight};
+use dynamo_session::shown::ring_data::{Frame, RingData};
 
 use super::{PUT, TRAFFIC, healed, status};
 use crate::integration::answers::question;
@@ -24,8 +24,10 @@ pub fn on_page(session: &Session) -> Shown {
 
 /// The texts of the items with this in their IDs.
 pub fn texts(session: &Session, size: Size, id: &str) -> Vec<String> {
-    let sight =
-        Sight { hidden: on_page(session).hidden_nodes(), ..Sight::of(session, session.playhead()) };
+    let sight = RingData {
+        hidden: on_page(session).hidden_nodes(),
+        ..RingData::of(session, session.playhead())
+    };
     let items = sight.items(Frame { size, has_power: true });
     items
         .iter()

@@ -2,13 +2,13 @@
 
 use dynamo_lessons::Tab;
 use dynamo_session::commands::presets::Preset;
-use dynamo_session::course::outline::{Choice, Outline, Role};
+use dynamo_session::course::outline::{Choice, Outline, StepRole};
 use dynamo_session::course::study::Reader;
 use dynamo_session::files::opening;
 use dynamo_session::selection::Mode;
 use dynamo_session::selection::look::Look;
 use dynamo_session::session::{Action, Navigate, Playback, Session};
-use dynamo_sim::chance::Seed;
+use dynamo_sim::randomness::Seed;
 
 use crate::integration::driver::{after, clicked, command, labels};
 
@@ -17,12 +17,12 @@ mod goals;
 
 use super::editing::captioned;
 
-fn asked(session: &Session, step: usize, role: Role, prompt: &str) -> Session {
+fn asked(session: &Session, step: usize, role: StepRole, prompt: &str) -> Session {
     let ask = |it: &mut Outline| {
         it.assign(step, role, &session.document.run);
         let question = &mut it.items[step].question;
         question.prompt = prompt.into();
-        if role == Role::Exercise {
+        if role == StepRole::Exercise {
             question.hint = "Try `n3`.".into();
         } else {
             question.options = vec![Choice::new(false, "1. No"), Choice::new(true, "<b>Yes</b>")];
@@ -51,12 +51,12 @@ fn week() -> Session {
         0,
         "# Three _replicas_...",
     );
-    let session = asked(&session, 2, Role::Predict, "Does it wait?");
-    let session = asked(&captioned(&session, 3, "Down."), 5, Role::Exercise, "Store a hint.");
+    let session = asked(&session, 2, StepRole::Predict, "Does it wait?");
+    let session = asked(&captioned(&session, 3, "Down."), 5, StepRole::Exercise, "Store a hint.");
     let session = captioned(&session.with_outline(&|it| it.begin(5, 3), false), 5, "n4 has it.");
     let look = Look::of(Mode::Key).with(Tab::Replicas);
     let session = session.with_outline(&|it| it.items[7].look = look, false);
-    asked(&session, 9, Role::Exercise, "Make a put fail.")
+    asked(&session, 9, StepRole::Exercise, "Make a put fail.")
 }
 
 fn student(text: &str) -> Session {
@@ -128,11 +128,11 @@ fn a_student_solves_it_their_own_way_and_continues_from_the_solution() {
 fn the_editor_refuses_an_exercise_that_waiting_solves_or_the_clicks_do_not() {
     let why = |it: &Session| it.trial().expect_err("not ready").1;
     let session = clicked(&["crash n3", "c1 put basket a", "restart n3", "c1 get basket"]);
-    assert!(why(&asked(&session, 1, Role::Exercise, "")).starts_with("Step 2: Enter the task"));
-    let hint = asked(&session, 2, Role::Exercise, "Store a hint.");
-    assert!(why(&asked(&hint, 1, Role::Predict, "Will it?")).contains("nothing to click"));
+    assert!(why(&asked(&session, 1, StepRole::Exercise, "")).starts_with("Step 2: Enter the task"));
+    let hint = asked(&session, 2, StepRole::Exercise, "Store a hint.");
+    assert!(why(&asked(&hint, 1, StepRole::Predict, "Will it?")).contains("nothing to click"));
     let goal = hint.outline().items[2].question.goal.clone();
-    let get = asked(&session, 5, Role::Exercise, "Read.");
+    let get = asked(&session, 5, StepRole::Exercise, "Read.");
     assert!(
         why(&get.with_outline(&|it| it.items[5].question.goal = goal.clone(), false))
             .contains("do not reach")
@@ -142,7 +142,7 @@ fn the_editor_refuses_an_exercise_that_waiting_solves_or_the_clicks_do_not() {
     let text = "dynamo 1\nsetup nodes=5 positions=even\nat 1s crash n3\nat 2s c1 put basket a\nat 3s restart n3\nat 3001ms c1 get other";
     let session = super::opened(text);
     let handoff = labels(&session).iter().position(|it| it == "handoff").unwrap();
-    let idle = asked(&session, handoff, Role::Exercise, "Deliver the hint.");
+    let idle = asked(&session, handoff, StepRole::Exercise, "Deliver the hint.");
     assert!(why(&idle).contains("Waiting solves it"), "{}", why(&idle));
     assert!(idle.with_outline(&|it| it.begin(handoff, 3), false).trial().is_ok());
 }
@@ -190,7 +190,7 @@ fn any_step_of_random_clicks_can_be_a_question() {
             list = after(&list, action);
         }
         for step in 0..labels(&list).len() {
-            let list = asked(&list, step, Role::Exercise, "Do it.");
+            let list = asked(&list, step, StepRole::Exercise, "Do it.");
             // In every other run, the solution has several steps.
             let first =
                 list.outline().beginnings(step).into_iter().rev().nth(seed as usize % 2 * 2);

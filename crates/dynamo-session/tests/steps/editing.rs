@@ -4,13 +4,13 @@ use dynamo_lessons::Tab;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::selection::Mode;
 use dynamo_session::session::{
-    Action, Branching, Clock, Input, Navigate, Playback, Select, Session,
+    Action, Branching, Clock, Navigate, Playback, Select, Session, UserInput,
 };
 use dynamo_session::trace::order::Way;
 use dynamo_sim::Command;
-use dynamo_sim::chance::Seed;
 use dynamo_sim::history::Place;
 use dynamo_sim::history::link::Link;
+use dynamo_sim::randomness::Seed;
 
 use crate::integration::driver::{after, caption, clicked, command, labels, opened};
 
@@ -51,7 +51,7 @@ fn steps_return_after_traffic() {
 fn links_and_files_keep_the_caption_mode_and_view_of_any_step() {
     let session = clicked(&["crash n3", "c1 put basket a", "restart n3"]);
     let session =
-        after(&session.reduce(Select::Mode(Mode::Keys)), Action::InTurn(Input::AddKeys(4)));
+        after(&session.reduce(Select::Mode(Mode::Keys)), Action::InTurn(UserInput::AddKeys(4)));
     assert_eq!(labels(&session)[4..], ["handoff", "4 puts"]);
     let edited = captioned(&session.reduce(Playback::GoTo(4)), 4, "[hint] Home.")
         .with_outline(&|it| it.items[4].look.view = Some(Tab::Replicas), false);

@@ -1,15 +1,15 @@
 //! The default goal of an exercise accepts right attempts and rejects wrong ones.
 
-use dynamo_lessons::{Block, Step, plain};
+use dynamo_lessons::{Block, LessonStep, plain};
 use dynamo_scene::layout::Size;
 use dynamo_scene::stage::{GET_THROUGH, POWER, RELEASE};
 use dynamo_session::commands::presets::Preset;
-use dynamo_session::course::outline::Role;
+use dynamo_session::course::outline::StepRole;
 use dynamo_session::course::study::{Reader, Study};
-use dynamo_session::session::{Action, Input, Navigate, Playback, Session};
+use dynamo_session::session::{Action, Navigate, Playback, Session, UserInput};
 use dynamo_session::shown::exercise::lazy::LazyStudent;
 use dynamo_session::shown::exercise::{Control, Entries, controls};
-use dynamo_session::shown::sight::{Frame, Sight};
+use dynamo_session::shown::ring_data::{Frame, RingData};
 use dynamo_sim::{Command, Moment, Time};
 
 use super::{asked, student};
@@ -27,12 +27,12 @@ fn click(session: &Session, text: &str) -> Session {
         writes.next_back().expect("a write")
     };
     let action = match text.split_once(' ').unwrap_or((text, "")) {
-        ("Hold", to) => Action::Now(Input::Hold(write(to))),
-        ("Drop", to) => Action::Now(Input::WhatIf(write(to), None)),
+        ("Hold", to) => Action::Now(UserInput::Hold(write(to))),
+        ("Drop", to) => Action::Now(UserInput::WhatIf(write(to), None)),
         ("Add", _) => Action::in_turn(Preset::AddNode),
         ("Partition", _) => Action::in_turn(Preset::Partition),
         _ if let Ok(Command::Operation(request)) = text.parse() => {
-            Action::InTurn(Input::Request(request))
+            Action::InTurn(UserInput::Request(request))
         }
         _ => command(text),
     };
@@ -49,7 +49,7 @@ fn teach(clicks: &str, steps: &str, task: &str) -> (Session, usize) {
             .or(labels.iter().rposition(|it| it.contains(name)))
             .unwrap_or_else(|| panic!("no {name} in {labels:?}"))
     });
-    let list = asked(&list, last, Role::Exercise, task);
+    let list = asked(&list, last, StepRole::Exercise, task);
     (list.with_outline(&|it| it.take_over(last, first, &list.document.run), false), last)
 }
 
@@ -59,7 +59,7 @@ fn begin(list: &Session) -> Session {
     lesson.reduce(Action::Read(Reader::Turns(lesson.document.study().unwrap().tasks[0].number - 1)))
 }
 
-fn step(session: &Session) -> &Step {
+fn step(session: &Session) -> &LessonStep {
     session.document.study().map(|it| &it.lesson.steps[it.step]).expect("a lesson")
 }
 
@@ -151,7 +151,7 @@ const GUIDE: &str = "c1 put basket milk; set r=1; c1 put basket tea; Hold n3; c2
 fn an_open_exercise_has_power_buttons_but_no_shortcut() {
     let buttons = |session: &Session| {
         let frame = Frame { size: Size::new(775.0, 600.0), has_power: true };
-        let items = Sight::of(session, session.playhead()).items(frame);
+        let items = RingData::of(session, session.playhead()).items(frame);
         [POWER, RELEASE, GET_THROUGH].map(|id| items.iter().any(|it| it.id.starts_with(id)))
     };
     let list = teach(GUIDE, "get .. get", "Read milk.").0;
@@ -160,7 +160,7 @@ fn an_open_exercise_has_power_buttons_but_no_shortcut() {
     assert_eq!(buttons(&list), [true; 3]);
     assert_eq!([buttons(&start), buttons(&aside(&start))], [[true, true, false]; 2]);
     assert!(!start.reduce(Action::Read(Reader::Turns(3))).offers().shortcuts);
-    let miss = dynamo_session::session::Input::Merkle(
+    let miss = dynamo_session::session::UserInput::Merkle(
         dynamo_session::commands::merkle::MerkleStep::MissWrite,
     );
     assert!(
@@ -338,11 +338,11 @@ fn a_question_survives_a_change_of_its_kind() {
     let own = list
         .with_outline(&|it| it.items[index].question.goal = "result merge client=c3".into(), false);
     for (list, role) in [
-        (asked(&list, index, Role::Predict, "Will it?"), Role::Predict),
-        (list, Role::Exercise),
-        (own, Role::Exercise),
+        (asked(&list, index, StepRole::Predict, "Will it?"), StepRole::Predict),
+        (list, StepRole::Exercise),
+        (own, StepRole::Exercise),
     ] {
-        let again = [Role::Watch, Role::Predict, Role::Exercise, Role::Watch, role]
+        let again = [StepRole::Watch, StepRole::Predict, StepRole::Exercise, StepRole::Watch, role]
             .into_iter()
             .fold(list.clone(), |list, role| {
                 list.with_outline(&|it| it.assign(index, role, &list.document.run), false)

@@ -4,7 +4,7 @@ use dynamo_lessons::{Lesson, plain};
 use dynamo_session::course::outline::Choice;
 use dynamo_session::course::outline::graded::GradedQuestion;
 use dynamo_session::course::study::Reader;
-use dynamo_session::course::task::Task;
+use dynamo_session::course::task::GradedTask;
 use dynamo_session::files::opening;
 use dynamo_session::session::{Action, Navigate, Playback, Session};
 use dynamo_session::trace::order::Way;
@@ -58,7 +58,7 @@ fn they_earn_points_and_reopen_as_steps() {
 
     let mut reader = after(&student(&text), Action::Read(Reader::Turns(lesson.steps.len())));
     for (index, answer) in ["b", "a,b", "a"].into_iter().enumerate() {
-        let answer = Reader::Answers(Task::of_question(index), answer.into());
+        let answer = Reader::Answers(GradedTask::of_question(index), answer.into());
         reader = reader.reduce(Action::Read(answer));
     }
     let study = reader.document.study().unwrap();

@@ -1,10 +1,10 @@
 //! A lesson on a projector and on paper.
 
-use dynamo_lessons::practice::Set;
+use dynamo_lessons::practice::PracticeSet;
 use dynamo_lessons::{Act, Block, plain};
 use dynamo_session::course::handout::{Handout, Picture, Section};
 use dynamo_session::course::lecture::Presenter;
-use dynamo_session::course::outline::{Choice, Outline, Role};
+use dynamo_session::course::outline::{Choice, Outline, StepRole};
 use dynamo_session::course::slide::{Slide, kind};
 use dynamo_session::course::study::{Reader, Study};
 use dynamo_session::course::task::Practice;
@@ -34,10 +34,10 @@ fn list() -> Session {
     );
     let list = captioned(&captioned(&list, 0, "Three replicas."), 5, "n4 keeps it.");
     let ask = |it: &mut Outline| {
-        it.assign(2, Role::Predict, &list.document.run);
+        it.assign(2, StepRole::Predict, &list.document.run);
         it.items[2].question.prompt = "Does it wait for n3?".into();
         it.items[2].question.options = vec![Choice::new(false, "No"), Choice::new(true, "Yes")];
-        it.assign(5, Role::Exercise, &list.document.run);
+        it.assign(5, StepRole::Exercise, &list.document.run);
         it.items[5].question.prompt = "Store a hint.".into();
     };
     list.with_outline(&ask, false).with_title("Week 7", "", false)
@@ -51,7 +51,7 @@ fn own() -> Study {
 }
 
 fn all() -> impl Iterator<Item = Study> {
-    lessons().chain([own(), Study::of_practice(Practice::new(Set::default(), 7, None))])
+    lessons().chain([own(), Study::of_practice(Practice::new(PracticeSet::default(), 7, None))])
 }
 
 /// The lesson as its author reads it.

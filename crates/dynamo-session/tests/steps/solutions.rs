@@ -1,6 +1,6 @@
 //! An edit takes no other step out of an exercise, and no exercise out of a lesson unnoticed.
 
-use dynamo_session::course::outline::Role;
+use dynamo_session::course::outline::StepRole;
 use dynamo_session::session::{Action, Session};
 use dynamo_session::trace::order::Way;
 
@@ -12,7 +12,7 @@ fn with_exercise(lines: &[&str], first: usize, last: usize) -> Session {
     let run = &session.document.run;
     session.with_outline(
         &|outline| {
-            outline.assign(last, Role::Exercise, run);
+            outline.assign(last, StepRole::Exercise, run);
             outline.take_over(last, first, run);
             outline.items[last].question.prompt = "Do it.".into();
         },

@@ -2,17 +2,17 @@
 
 use dynamo_session::commands::merkle::MerkleStep::{self, AddKeys, Compare, MissWrite};
 use dynamo_session::commands::presets::Preset;
-use dynamo_session::course::outline::Role;
+use dynamo_session::course::outline::StepRole;
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::selection::topic::Topic;
-use dynamo_session::session::{Action, Input, Playback, Select, Session};
+use dynamo_session::session::{Action, Playback, Select, Session, UserInput};
 use dynamo_session::shown::{exercise, rings};
 use dynamo_session::{address, files};
 
 use crate::integration::driver::{after, caption, labels, view};
 
 fn merkle(session: &Session, steps: &[MerkleStep]) -> Session {
-    let press = |session: Session, step| after(&session, Action::InTurn(Input::Merkle(step)));
+    let press = |session: Session, step| after(&session, Action::InTurn(UserInput::Merkle(step)));
     steps.iter().copied().fold(session.reduce(Select::Topic(Topic::Merkle)), press)
 }
 
@@ -47,7 +47,7 @@ fn the_controls_of_an_exercise_have_the_labels_that_students_see() {
     let author = merkle(&Session::default(), &[AddKeys, MissWrite, Compare]);
     let (run, last) = (&author.document.run, labels(&author).len() - 1);
     let mut outline = author.outline();
-    outline.assign(last, Role::Exercise, run);
+    outline.assign(last, StepRole::Exercise, run);
     let controls = exercise::labels(&outline, last, run).expect("an exercise");
     assert!(controls.contains(&"Repair".to_string()), "{controls:?}");
 }

@@ -3,17 +3,17 @@
 use dynamo_analysis::account::Account;
 use dynamo_analysis::causality::Question;
 use dynamo_analysis::pick::Pick;
-use dynamo_check::audit::health::Outcome;
+use dynamo_check::audit::health::ClientOutcome;
 use dynamo_core::NodeId;
 use dynamo_explain::steps::explanation::delay;
 use dynamo_explain::walkthrough::Part;
-use dynamo_session::commands::premise::Premise;
-use dynamo_session::commands::premise::choices::{Choice, menu};
+use dynamo_session::commands::what_if::WhatIf;
+use dynamo_session::commands::what_if::choices::{Choice, menu};
 use dynamo_session::selection::why::{self, Answer};
 use dynamo_session::session::{Explain, Playback, Replaying, Select, Session};
 use dynamo_session::shown::health::Report;
 use dynamo_session::shown::replay::Comparison;
-use dynamo_session::shown::sight::{Frame, Sight};
+use dynamo_session::shown::ring_data::{Frame, RingData};
 use dynamo_session::trace::asked;
 use dynamo_sim::Moment;
 use dynamo_sim::trace::Ended;
@@ -79,7 +79,7 @@ impl Asked {
         self.session.find_fault_replays(&self.question, self.answer.faults())
     }
 
-    fn replay(&self, premise: &Premise) -> Session {
+    fn replay(&self, premise: &WhatIf) -> Session {
         self.session.reduce(Replaying::Open(premise.clone())).reduce(Replaying::Simulate)
     }
 
@@ -260,7 +260,7 @@ fn under_traffic_no_fault_is_left_out() {
         "mode=strict w=3 / at 0s crash n3 / at 1ms workload rate=5 length=1s / at 3s c9 put basket a",
     );
     assert!(!asked.answer.faults().is_empty() && asked.offers().is_empty());
-    let refused = asked.replay(&Premise::without(vec![0], None));
+    let refused = asked.replay(&WhatIf::without(vec![0], None));
     assert_eq!(script(&refused), script(&asked.session));
     assert!(refused.replay().is_none() && refused.notice.is_some_and(|notice| notice.is_error));
 }
@@ -386,9 +386,9 @@ fn the_counts_of_traffic_explain_their_latest_request_and_its_client_shows_that(
         "mode=strict / at 0s workload clients=1 rate=50 length=2s / at 500ms crash n2 / at 500ms crash n3",
     );
     let report = Report::of(&session, None).expect("a report");
-    assert!(report.why_latest(0, Outcome::Stale, report.until()).is_none());
-    let reading =
-        session.reduce(report.why_latest(0, Outcome::Failed, report.until()).expect("a failure"));
+    assert!(report.why_latest(0, ClientOutcome::Stale, report.until()).is_none());
+    let reading = session
+        .reduce(report.why_latest(0, ClientOutcome::Failed, report.until()).expect("a failure"));
     let why = why::open(&reading.document.run, &reading.selection).expect("an explanation");
     let Answer::Steps(steps) = &why.answer else { panic!("a story") };
     let end = view(&session);
@@ -402,7 +402,7 @@ fn the_counts_of_traffic_explain_their_latest_request_and_its_client_shows_that(
 
     // By the end of the run, the client has sent requests for other keys.
     let card = |pick| {
-        let sight = Sight { pick, ..Sight::of(&reading, session.playhead()) };
+        let sight = RingData { pick, ..RingData::of(&reading, session.playhead()) };
         let mut items = sight.items(Frame::default()).to_vec();
         items.retain(|item| item.id.contains("client.c1"));
         format!("{items:?}")

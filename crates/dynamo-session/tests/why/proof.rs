@@ -3,12 +3,12 @@
 use dynamo_analysis::account::Account;
 use dynamo_analysis::causality::Question;
 use dynamo_core::{NodeId, RequestId};
-use dynamo_session::commands::premise::Premise;
-use dynamo_session::selection::why::Subject;
+use dynamo_session::commands::what_if::WhatIf;
+use dynamo_session::selection::why::WhySubject;
 use dynamo_session::session::{Replaying, Session};
 use dynamo_session::tour::chapter::free_play;
 use dynamo_session::trace::shared::SharedRun;
-use dynamo_sim::chance::Seed;
+use dynamo_sim::randomness::Seed;
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{Command, Moment, Setup, View};
 
@@ -88,7 +88,7 @@ fn course(run: &SharedRun, id: RequestId) -> Option<Course> {
 
 /// The course of a request without the faults of some lines.
 fn course_without(session: &Session, lines: Vec<usize>, id: RequestId) -> Option<Course> {
-    let premise = Premise::without(lines, Some(id));
+    let premise = WhatIf::without(lines, Some(id));
     let open = session.reduce(Replaying::Open(premise)).reduce(Replaying::Simulate);
     let (replayed, _) = open.replay().and_then(|open| open.result.as_ref()).expect("a replay");
     let [own, replay] = replayed.runs.each_ref().map(end_of);
@@ -102,12 +102,12 @@ fn course_without(session: &Session, lines: Vec<usize>, id: RequestId) -> Option
 
 /// The opening for a result, and the lines of the faults that it names.
 fn opening(run: &SharedRun, view: &View, question: Question) -> (String, Vec<usize>) {
-    let (text, faults) = match Subject::of(run, question) {
-        Subject::Request { id, .. } => {
+    let (text, faults) = match WhySubject::of(run, question) {
+        WhySubject::Request { id, .. } => {
             let steps = run.walkthrough(view, id).expect("a request");
             (steps.answer, steps.faults)
         }
-        Subject::Story(question) | Subject::Draft(question) => {
+        WhySubject::Story(question) | WhySubject::Draft(question) => {
             let story = run.story(None, &question);
             (story.opening, story.faults)
         }

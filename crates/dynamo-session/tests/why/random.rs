@@ -9,7 +9,7 @@ use dynamo_core::{
     Endpoint, Fact, Message, NodeId, Operation, Outcome, RequestId, Store, Versioning, Versions,
 };
 use dynamo_explain::steps::noted;
-use dynamo_explain::walkthrough::{Line, Part, State, Step, Walkthrough};
+use dynamo_explain::walkthrough::{Part, State, Walkthrough, WhyLine, WhyStep};
 use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::trace::{Access, Ended, EventId, Trace};
 use dynamo_sim::{Moment, TraceEvent, View};
@@ -87,8 +87,10 @@ fn read(all: &mut BTreeMap<RequestId, Facts>, trace: &Trace, id: EventId) -> Opt
                 all.get_mut(request)?.chosen.extend(replicas);
                 all.get_mut(request)?.first_choice.get_or_insert(id);
             }
-            (by, Fact::Refuses { request, .. }) => all.get_mut(request)?.coordinators.push(by),
-            (_, Fact::StandsIn { request, fallback, missing }) => {
+            (by, Fact::RequestRejected { request, .. }) => {
+                all.get_mut(request)?.coordinators.push(by)
+            }
+            (_, Fact::FallbackChosen { request, fallback, missing }) => {
                 let role = dynamo_core::ring::Role::Fallback { missing: *missing };
                 all.get_mut(request)?.chosen.push(Replica { node: *fallback, role });
             }
@@ -111,7 +113,7 @@ fn stores_membership_change(trace: &Trace, id: EventId) -> bool {
 }
 
 /// The nodes of some lines, each with its label and the versions that follow it.
-fn chips<'a>(lines: impl IntoIterator<Item = &'a Line>) -> Vec<(NodeId, &'a str, Puts)> {
+fn chips<'a>(lines: impl IntoIterator<Item = &'a WhyLine>) -> Vec<(NodeId, &'a str, Puts)> {
     let mut all: Vec<(NodeId, &str, Puts)> = Vec::new();
     for part in lines.into_iter().flat_map(|line| &line.0) {
         match (part, all.last_mut()) {
@@ -123,12 +125,12 @@ fn chips<'a>(lines: impl IntoIterator<Item = &'a Line>) -> Vec<(NodeId, &'a str,
     all
 }
 
-fn nodes<'a>(lines: impl IntoIterator<Item = &'a Line>) -> Nodes {
+fn nodes<'a>(lines: impl IntoIterator<Item = &'a WhyLine>) -> Nodes {
     chips(lines).into_iter().map(|(node, ..)| node).collect()
 }
 
 /// The versions of a line before these words.
-fn versions(line: &Line, end: &str) -> Puts {
+fn versions(line: &WhyLine, end: &str) -> Puts {
     let parts =
         line.0.iter().take_while(|it| !matches!(it, Part::Words(words) if words.contains(end)));
     parts
@@ -136,7 +138,7 @@ fn versions(line: &Line, end: &str) -> Puts {
         .collect()
 }
 
-fn line<'a>(step: &'a Step, words: &str) -> Option<&'a Line> {
+fn line<'a>(step: &'a WhyStep, words: &str) -> Option<&'a WhyLine> {
     step.lines.iter().find(|line| line.to_string().contains(words))
 }
 
@@ -190,7 +192,7 @@ impl Comparison<'_> {
         delay.is_some_and(|(result, choice)| choice.0 >= result.0 + AFTERMATH)
     }
 
-    fn common(&self, fallbacks: &Step, quorum: &Step) {
+    fn common(&self, fallbacks: &WhyStep, quorum: &WhyStep) {
         let Comparison { facts, shown: Walkthrough { steps, started, .. }, view, .. } = self;
         if self.has_one_ring() {
             assert_eq!(nodes(&steps[0].lines), Nodes::from_iter(view.primaries(&started.key)));
@@ -206,7 +208,7 @@ impl Comparison<'_> {
                 facts.chosen.iter().filter(|it| it.node == node).filter_map(|it| it.hint());
             assert!(owners.any(|owner| label.contains(&format!("for {}", view.name(owner)))));
         }
-        let names_others = |line: &Line| {
+        let names_others = |line: &WhyLine| {
             ["verlap", "without", "Missing"].iter().any(|it| line.to_string().contains(it))
         };
         let counts = chips(quorum.lines.iter().filter(|line| !names_others(line)));
@@ -338,7 +340,7 @@ fn each_step_has_the_nodes_versions_and_state_that_the_trace_has() {
             }
             let (view, facts) = (cursor.view(), &all[&request]);
             let shown = &shared.walkthrough(view, request).expect("a request");
-            let lines = shown.steps.iter().flat_map(|step| &step.lines).map(Line::to_string);
+            let lines = shown.steps.iter().flat_map(|step| &step.lines).map(WhyLine::to_string);
             let _case =
                 Case(format!("{name}, {request} at {moment}: {:?}", lines.collect::<Vec<_>>()));
             assert!(shown.steps.iter().all(|step| step.record < Some(EventId(records as u32))));

@@ -6,7 +6,7 @@ use dynamo_analysis::causality::Question;
 use dynamo_analysis::replicas::Notation;
 use dynamo_check::audit::Anomaly;
 use dynamo_core::{Key, NodeId, Operation, RequestId};
-use dynamo_explain::walkthrough::{Line, Part, Step, Story};
+use dynamo_explain::walkthrough::{Part, Story, WhyLine, WhyStep};
 use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::trace::{Access, DiskFault, Ended, EventId};
 use dynamo_sim::{Moment, TraceEvent, View};
@@ -38,8 +38,8 @@ fn last_story(script: &str) -> (SharedRun, Story) {
 }
 
 fn outline(story: &Story) -> String {
-    let step = |step: &Step| {
-        let lines: Vec<String> = step.lines.iter().map(Line::to_string).collect();
+    let step = |step: &WhyStep| {
+        let lines: Vec<String> = step.lines.iter().map(WhyLine::to_string).collect();
         format!("{}: {}", step.title, lines.join(" / "))
     };
     story.steps.iter().map(step).collect::<Vec<_>>().join("\n")
@@ -130,7 +130,7 @@ impl Comparison<'_> {
         self.story.steps.iter().any(|step| step.request == Some(put))
     }
 
-    fn picture(&self, step: &Step, key: &Key) {
+    fn picture(&self, step: &WhyStep, key: &Key) {
         let run = self.run.get();
         let view = &run.view_at(step.picture.moment.unwrap());
         let request = step.request.map(|id| &self.end.requests.get(&id).unwrap().started);
@@ -149,7 +149,7 @@ impl Comparison<'_> {
         }
     }
 
-    fn put(&self, step: &Step, view: &View, key: &Key) {
+    fn put(&self, step: &WhyStep, view: &View, key: &Key) {
         let (put, run) = (step.request.unwrap(), self.run.get());
         let holders = view.nodes.keys().filter(|node| stored(view, **node, key).contains(&put));
         let shown = step.lines[0].0.iter().filter_map(|part| match part {
@@ -196,7 +196,7 @@ impl Comparison<'_> {
 
 /// The nodes that a title may mean, which must be up or down as it says. If it only counts them,
 /// they are all nodes in that state.
-fn nodes_of_title(step: &Step, view: &View, are_up: bool) -> Vec<NodeId> {
+fn nodes_of_title(step: &WhyStep, view: &View, are_up: bool) -> Vec<NodeId> {
     let words = Vec::from_iter(step.title.split([' ', ',']));
     let is_in_state = |node: &NodeId| view.nodes[node].is_up() == are_up;
     let all = view.nodes.keys().copied();
@@ -226,7 +226,7 @@ fn a_title_counts_more_than_four_nodes_and_its_picture_has_them_down() {
     Comparison { run: &run, story: &story, end }.picture(step, key);
 }
 
-fn versions(line: Option<&Line>) -> BTreeSet<RequestId> {
+fn versions(line: Option<&WhyLine>) -> BTreeSet<RequestId> {
     let parts = line.iter().flat_map(|line| &line.0);
     parts
         .filter_map(|it| if let Part::Version { put, .. } = it { Some(*put) } else { None })

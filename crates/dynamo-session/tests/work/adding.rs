@@ -4,7 +4,7 @@ use dynamo_core::wire;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::course::predicted::Predicted;
 use dynamo_session::selection::tool::Tool;
-use dynamo_session::session::{Action, Branching, Input, Navigate, Playback, Select, Session};
+use dynamo_session::session::{Action, Branching, Navigate, Playback, Select, Session, UserInput};
 use dynamo_session::storage::library::{Scope, Storage};
 use dynamo_session::storage::workspace::Arrival;
 use dynamo_sim::history::Place;
@@ -21,7 +21,7 @@ fn add_after(tab: &mut Tab, step: usize) -> &mut Tab {
 
 #[test]
 fn added_steps_make_no_branch_and_undo_restores_every_letter() {
-    let actions = [Preset::CrashReplica.into(), Preset::Conflict.into(), Input::AddKeys(3)];
+    let actions = [Preset::CrashReplica.into(), Preset::Conflict.into(), UserInput::AddKeys(3)];
     for (step, input) in [2, 1, 10].into_iter().zip(actions) {
         let mut tab = week();
         let original = tab.session.clone();

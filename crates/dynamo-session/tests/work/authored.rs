@@ -3,7 +3,7 @@
 use dynamo_core::Versioning;
 use dynamo_lab::risks::Risk;
 use dynamo_samples::{sample, samples};
-use dynamo_session::course::outline::{Choice, Role};
+use dynamo_session::course::outline::{Choice, StepRole};
 use dynamo_session::files::{opened, opening};
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Action, Navigate, Session};
@@ -20,7 +20,7 @@ fn lesson() -> Tab {
         it.with_outline(
             &|it| {
                 let question = &mut it.items[0].question;
-                (question.role, question.prompt) = (Role::Predict, "Does it succeed?".into());
+                (question.role, question.prompt) = (StepRole::Predict, "Does it succeed?".into());
                 question.options = vec![Choice::new(true, "Yes"), Choice::new(false, "No")];
             },
             false,

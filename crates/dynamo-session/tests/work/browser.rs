@@ -8,7 +8,7 @@ use dynamo_core::{Key, Value};
 use dynamo_lab::risks::{Demonstration, Risk, demonstrate};
 use dynamo_session::commands::plan::Plan;
 use dynamo_session::files;
-use dynamo_session::session::{Action, Input, Session};
+use dynamo_session::session::{Action, Session, UserInput};
 use dynamo_session::storage::homework::{Homework, Setting};
 use dynamo_session::storage::library::{Library, Listed, Scope, Storage};
 use dynamo_session::storage::workspace::{Arrival, Workspace, file};
@@ -90,7 +90,7 @@ pub fn show_me(session: &Session, risk: Risk) -> Option<Action> {
     let values = [Value::new("jam").ok()?, Value::new("rye").ok()?];
     let Demonstration { commands, end } =
         demonstrate(&end.document.run.get(), end.playhead(), risk, &key, &values)?;
-    Some(Action::InTurn(Input::Plan(Rc::new(Plan { commands, end }))))
+    Some(Action::InTurn(UserInput::Plan(Rc::new(Plan { commands, end }))))
 }
 
 pub struct Tab {

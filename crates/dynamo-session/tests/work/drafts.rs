@@ -2,7 +2,7 @@
 
 use dynamo_session::course::study::Study;
 use dynamo_session::session::Session;
-use dynamo_session::storage::library::Kind;
+use dynamo_session::storage::library::DocumentKind;
 
 use super::browser::Tab;
 use super::lecture::week;
@@ -19,7 +19,7 @@ fn type_into(tab: &mut Tab, source: &str, text: String) {
 /// A later visit, in which the only draft is opened from Your work.
 fn reopened(tab: &Tab) -> Tab {
     let mut later = tab.another();
-    let draft = later.list().into_iter().find(|it| it.entry.kind == Kind::Draft).unwrap();
+    let draft = later.list().into_iter().find(|it| it.entry.kind == DocumentKind::Draft).unwrap();
     let next = later.workspace.open_draft(&later.session, &draft.id);
     later.change(|_| next);
     later

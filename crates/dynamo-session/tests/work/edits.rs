@@ -2,22 +2,22 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use dynamo_session::course::outline::{Choice, Role};
+use dynamo_session::course::outline::{Choice, StepRole};
 use dynamo_session::course::study::Study;
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Action, Branching, Navigate, Playback, Select, Session};
 use dynamo_session::trace::order::Way;
 use dynamo_sim::Script;
-use dynamo_sim::history::{Place, Saved, Tree};
+use dynamo_sim::history::{BranchTree, Place, Saved};
 
 /// The text of each branch, by its name.
 pub type Version = BTreeMap<String, String>;
 
-fn name(tree: &Tree, place: Place) -> String {
+fn name(tree: &BranchTree, place: Place) -> String {
     tree.branch(place).map(|it| it.name.clone()).unwrap_or_default()
 }
 
-fn runs(tree: &Tree) -> Version {
+fn runs(tree: &BranchTree) -> Version {
     let text = |place| Script { until: None, ..tree.script(place) }.to_string();
     tree.places().iter().map(|it| (name(tree, it.0), text(it.0))).collect()
 }
@@ -94,7 +94,7 @@ pub fn edit(
                 &|it| {
                     let question = &mut it.items[step].question;
                     (question.role, question.prompt) =
-                        ([Role::Predict, Role::Watch][number % 2], text.clone());
+                        ([StepRole::Predict, StepRole::Watch][number % 2], text.clone());
                     question.options = vec![Choice::new(true, "Yes"), Choice::new(false, "No")];
                 },
                 false,

@@ -6,9 +6,9 @@ use dynamo_session::course::results::Results;
 use dynamo_session::course::study::{Reader, Study};
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{
-    Action, Branching, Clock, Input, Navigate, Playback, Presenting, Session,
+    Action, Branching, Clock, Navigate, Playback, Presenting, Session, UserInput,
 };
-use dynamo_session::shown::sight::{Frame, Sight};
+use dynamo_session::shown::ring_data::{Frame, RingData};
 use dynamo_session::trace::order::Way;
 use dynamo_session::{address, files};
 use dynamo_sim::history::Place;
@@ -182,7 +182,7 @@ fn a_branch_at_any_step_leaves_the_original_byte_for_byte() {
     let original = week().session;
     let presets = [Preset::CrashReplica, Preset::AddNode, Preset::Conflict].map(Action::in_turn);
     for step in [0, 1, 4, 7] {
-        for action in presets.iter().cloned().chain([Action::InTurn(Input::AddKeys(3))]) {
+        for action in presets.iter().cloned().chain([Action::InTurn(UserInput::AddKeys(3))]) {
             let branch = original.reduce(Playback::GoTo(step)).reduce(action).at_result();
             let branch = after_all(&branch, &["c1 get ledger"]);
             assert_eq!(branch.document.tree.branches().len(), 1, "{}", branch.text());
@@ -237,7 +237,7 @@ fn an_answer_has_to_be_checked_only_while_its_step_has_another_result() {
 #[test]
 fn an_exported_partition_has_no_button() {
     let session = week().session.reduce(Playback::GoTo(1));
-    let sight = Sight::of(&session, session.playhead());
+    let sight = RingData::of(&session, session.playhead());
     let heals = |items: Vec<dynamo_scene::shape::Item>| format!("{items:?}").contains("Heal");
     assert!(heals(sight.items(Frame::default())) && !heals(sight.exported()));
 }
@@ -265,7 +265,7 @@ fn only_the_copy_of_a_slide_and_a_new_cluster_in_its_place_resume_the_lecture() 
         assert!(session.is_slide_copy() && session.reduce(PRESENT).document.is_lesson());
     }
     let untitled = Navigate::Open(Box::new("put lamp on".parse().expect("a script")));
-    for other in [untitled, Navigate::PlayExample(dynamo_session::tour::famous::RUNS[0])] {
+    for other in [untitled, Navigate::PlayExample(dynamo_session::tour::examples::RUNS[0])] {
         let session = copy.reduce(other);
         assert!(!session.is_slide_copy());
         assert_eq!(script(&session.reduce(PRESENT)), script(&session));

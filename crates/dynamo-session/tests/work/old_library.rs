@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Action, Navigate, Select};
-use dynamo_session::storage::library::{Scope, Status, Storage, old_id};
+use dynamo_session::storage::library::{DocumentStatus, Scope, Storage, old_id};
 use dynamo_session::storage::workspace::{Arrival, UNSTORED};
 
 use super::browser::{Fake, Tab};
@@ -143,7 +143,7 @@ fn without_room_for_copies_all_old_documents_open_and_deleting_one_makes_room() 
     storage.leave_room(10);
     let mut tab = visit(&storage);
     let list = tab.list();
-    assert_eq!(list.iter().filter(|it| it.status == Status::Stored).count(), 3);
+    assert_eq!(list.iter().filter(|it| it.status == DocumentStatus::Stored).count(), 3);
     assert_eq!(choices(&mut tab, &list[0].id).as_deref(), Some("choices"));
 
     tab.act(Select::Tool(Some(Tool::Work))).delete(&list[1].id);

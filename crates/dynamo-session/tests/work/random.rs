@@ -7,18 +7,18 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use dynamo_lab::health::variant::Variant;
 use dynamo_lab::risks::Risk;
-use dynamo_session::commands::premise::Premise;
+use dynamo_session::commands::what_if::WhatIf;
 use dynamo_session::course::lecture::Presenter;
 use dynamo_session::course::study::Reader;
 use dynamo_session::session::{
     Action, Branching, Navigate, Playback, Presenting, Replaying, Session, Touring,
 };
-use dynamo_session::storage::library::{Listed, Status};
+use dynamo_session::storage::library::{DocumentStatus, Listed};
 use dynamo_session::storage::workspace::Arrival;
-use dynamo_session::tour::famous::SLOPPY_AGAINST_STRICT;
+use dynamo_session::tour::examples::SLOPPY_AGAINST_STRICT;
 use dynamo_session::trace::order::Way;
-use dynamo_sim::chance::Seed;
 use dynamo_sim::history::Place;
+use dynamo_sim::randomness::Seed;
 
 use super::browser::{Tab, show_me};
 use super::edits::{Version, assert_effect, edit, of_file, seen};
@@ -33,7 +33,7 @@ fn demonstration(session: &Session, below: &mut dyn FnMut(usize) -> usize) -> Op
     Some(match below(8) {
         0 => {
             let script = session.document.run.get().script().clone();
-            Replaying::Open(Premise::of_variant(Variant::Sloppy(false), &script)).into()
+            Replaying::Open(WhatIf::of_variant(Variant::Sloppy(false), &script)).into()
         }
         1 => Action::Navigate(Navigate::PlayExample(SLOPPY_AGAINST_STRICT)),
         2 => Action::Read(Reader::GivesUp),
@@ -215,11 +215,11 @@ fn walk(seed: u64, choices: usize) {
                     model.stored.remove(&seen(&old));
                 }
             }
-            (16 | 17, Some(it)) if it.status != Status::Deleted => {
+            (16 | 17, Some(it)) if it.status != DocumentStatus::Deleted => {
                 assert_eq!(seen(&tab.open(&it.id).session), of_file(&it.entry.text));
                 model.opened[active].insert(seen(&tab.session));
             }
-            (16..=18, Some(it)) if it.status == Status::Deleted => {
+            (16..=18, Some(it)) if it.status == DocumentStatus::Deleted => {
                 tab.workspace.restore(&it.id);
                 model.stored.extend(deleted.remove_entry(&of_file(&it.entry.text)));
             }

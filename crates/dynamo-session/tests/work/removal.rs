@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Action, Navigate, Select};
-use dynamo_session::storage::library::{Scope, Status, Storage};
+use dynamo_session::storage::library::{DocumentStatus, Scope, Storage};
 use dynamo_session::storage::workspace::UNSTORED;
 
 use super::browser::Tab;
@@ -93,5 +93,5 @@ fn deleting_all_untitled_runs_makes_room_for_the_one_that_did_not_fit() {
     // What no longer fits after Undo is still in the tab.
     let restored = tab.act(Action::Undo).list();
     assert_eq!(restored.iter().filter(|it| !it.status.is_deleted()).count(), 31);
-    assert!(restored.iter().any(|it| it.status == Status::Unstored));
+    assert!(restored.iter().any(|it| it.status == DocumentStatus::Unstored));
 }

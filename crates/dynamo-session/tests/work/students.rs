@@ -4,7 +4,9 @@ use dynamo_session::address::practice_link;
 use dynamo_session::course::study::Reader;
 use dynamo_session::document::route::Route;
 use dynamo_session::session::{Action, Session};
-use dynamo_session::storage::homework::{Address, Attempt, Homework, Keeping, Note, Setting};
+use dynamo_session::storage::homework::{
+    Address, Homework, HomeworkAttempt, Keeping, Note, Setting,
+};
 use dynamo_session::storage::library::{Scope, Storage};
 use dynamo_session::storage::workspace::Arrival;
 
@@ -29,7 +31,7 @@ fn page(storage: &Fake, hash: &str) -> Tab {
 const PLACES: [fn(&Fake, &str) -> Tab; 2] = [page, embed];
 
 /// The attempts that the tab offers, the latest first. It is empty if the tab asks nothing.
-fn offered(tab: &Tab) -> Vec<Attempt> {
+fn offered(tab: &Tab) -> Vec<HomeworkAttempt> {
     tab.workspace.homework.question(&tab.session).map_or(Vec::new(), |it| it.attempts.clone())
 }
 

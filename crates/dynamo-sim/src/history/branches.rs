@@ -16,7 +16,7 @@ const MAX_NAME: usize = 60;
 
 /// A run with its branches.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Tree {
+pub struct BranchTree {
     trunk: Shared<Script>,
     /// Whether commands at its end are added to the trunk itself.
     trunk_grows: bool,
@@ -80,10 +80,10 @@ impl Branch {
     }
 }
 
-impl Tree {
+impl BranchTree {
     /// An opened run. Commands never change it but make branches.
     pub fn new(trunk: Script) -> Self {
-        Tree {
+        BranchTree {
             trunk: Shared::new(trunk),
             trunk_grows: false,
             branches: Vec::new(),
@@ -93,13 +93,13 @@ impl Tree {
 
     /// A run that is being made. Commands at its end are added to it.
     pub fn begin(trunk: Script) -> Self {
-        Tree { trunk_grows: true, ..Tree::new(trunk) }
+        BranchTree { trunk_grows: true, ..BranchTree::new(trunk) }
     }
 
     /// The same runs with another title and description, to be continued like one that is being made.
     pub fn titled(&self, about: Vec<String>) -> Self {
         let trunk = Script { about, ..self.trunk().clone() };
-        Tree { trunk: Shared::new(trunk), trunk_grows: true, ..self.clone() }
+        BranchTree { trunk: Shared::new(trunk), trunk_grows: true, ..self.clone() }
     }
 
     /// Whether it is being made, and was not just opened.
@@ -398,8 +398,8 @@ mod tests {
     const TEXT: &str = "dynamo 1\nsetup nodes=5 n=3 r=2 w=2 seed=7\nat 1s c1.1 put a \"x\"\n\
                         at 3s crash n1\nuntil 8s\n";
 
-    fn tree() -> Tree {
-        Tree::new(TEXT.parse().unwrap())
+    fn tree() -> BranchTree {
+        BranchTree::new(TEXT.parse().unwrap())
     }
 
     fn at(seconds: u64) -> Moment {
@@ -410,7 +410,7 @@ mod tests {
         Command::Crash(NodeId(node))
     }
 
-    fn lines(tree: &Tree, place: Place) -> Vec<String> {
+    fn lines(tree: &BranchTree, place: Place) -> Vec<String> {
         tree.script(place).lines.iter().map(ToString::to_string).collect()
     }
 
@@ -426,7 +426,7 @@ mod tests {
 
     #[test]
     fn a_run_that_was_begun_takes_acts_at_its_end_and_branches_in_its_past() {
-        let mut tree = Tree::begin(TEXT.parse().unwrap());
+        let mut tree = BranchTree::begin(TEXT.parse().unwrap());
         assert_eq!(tree.act(Place::Trunk, at(4), crash(2)), Ok(Place::Trunk));
         let branch = tree.act(Place::Trunk, at(2), crash(3)).unwrap();
         assert_ne!(branch, Place::Trunk);
@@ -437,7 +437,7 @@ mod tests {
 
     #[test]
     fn a_fork_is_a_branch_even_at_the_end_of_a_run_that_grows() {
-        let mut tree = Tree::begin(TEXT.parse().unwrap());
+        let mut tree = BranchTree::begin(TEXT.parse().unwrap());
         let fork = tree.fork(Place::Trunk, at(9), crash(2)).unwrap();
         assert_eq!(tree.branch(fork).unwrap().parent, Place::Trunk);
         assert_eq!(tree.trunk().to_string(), TEXT);
@@ -531,7 +531,7 @@ mod tests {
         assert_eq!(tree.act(Place::Trunk, at(2), crash(2)), Err(BranchError::TooMany));
         let mut script: Script = TEXT.parse().unwrap();
         script.lines = vec![script.lines[0].clone(); MAX_COMMANDS];
-        let mut full = Tree::new(script);
+        let mut full = BranchTree::new(script);
         assert_eq!(full.act(Place::Trunk, at(2), crash(2)), Err(BranchError::TooManyActs));
     }
 

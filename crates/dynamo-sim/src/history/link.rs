@@ -247,7 +247,7 @@ mod tests {
     fn a_run_that_is_too_long_for_a_link_says_how_long_it_is() {
         let mut long = link();
         for step in 0..3_000u64 {
-            let chance = crate::chance::Seed(step).draw("t", &step).bits();
+            let chance = crate::randomness::Seed(step).draw("t", &step).bits();
             let node = dynamo_core::NodeId((chance % 60_000) as u16 + 1);
             let at = Moment::at(crate::Time(chance % 1_000_000));
             long.script.insert(at, crate::Command::Crash(node));

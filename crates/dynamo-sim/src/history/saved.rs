@@ -21,7 +21,7 @@ use dynamo_core::collections::Set;
 use dynamo_core::{Key, RequestId, wire};
 
 use super::bookmark::{Bookmark, PickName};
-use super::branches::{Branch, BranchError, Place, Tree};
+use super::branches::{Branch, BranchError, BranchTree, Place};
 use super::recorded::Recorded;
 use crate::script::{
     Line, ParseError, Quoted, Script, Word, Words, is_space, lines, named_node, read_branch_line,
@@ -33,7 +33,7 @@ use crate::transcript::RULE;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Saved {
     /// The run and its branches.
-    pub tree: Tree,
+    pub tree: BranchTree,
     /// Which of them was shown.
     pub shown: Place,
     /// What was shown; none in a plain script.
@@ -44,7 +44,7 @@ pub struct Saved {
 
 impl From<Script> for Saved {
     fn from(script: Script) -> Self {
-        Saved { tree: Tree::new(script), shown: Place::Trunk, bookmark: None, recorded: None }
+        Saved { tree: BranchTree::new(script), shown: Place::Trunk, bookmark: None, recorded: None }
     }
 }
 

@@ -15,8 +15,8 @@ use serde::{Deserialize, Serialize};
 use super::lists::LatencyRule;
 use super::setting_spec::SettingSpec;
 use super::setting_table::CONSTRAINTS;
-use crate::chance::Seed;
 use crate::latency::{Latency, Model};
+use crate::randomness::Seed;
 use crate::rate::Rate;
 
 /// Who coordinates the requests for which no node is named (6.4).

@@ -1,6 +1,6 @@
 //! Draws numbers for random runs.
 
-use crate::chance::Seed;
+use crate::randomness::Seed;
 
 /// Draws one number after the other. Each purpose has numbers of its own, so that a new fault changes
 /// nothing else in the runs of old seeds.

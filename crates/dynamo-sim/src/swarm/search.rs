@@ -6,7 +6,7 @@ use dynamo_core::{Duration, Key};
 use super::commands::{Mixture, command, push};
 use super::draw::Draw;
 use super::faults::{break_disks, link_faults, machine_faults, neighbours, restore_backups};
-use crate::chance::Seed;
+use crate::randomness::Seed;
 use crate::script::{Script, Setup};
 use crate::time::{Moment, Time};
 

@@ -8,8 +8,8 @@ use dynamo_core::storage::EngineKind;
 use dynamo_core::{ClientId, Duration, Key, NodeId, NotFound, Strictness, Versioning, Zone};
 
 use super::draw::Draw;
-use crate::chance::Seed;
 use crate::latency::{Latency, Model};
+use crate::randomness::Seed;
 use crate::rate::Rate;
 use crate::script::{Driven, LatencyRule, Setup};
 

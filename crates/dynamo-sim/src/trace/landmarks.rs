@@ -44,8 +44,10 @@ fn topic(record: &Record) -> Option<Topic> {
         event => event.fact()?,
     };
     match fact {
-        Fact::SeemsDown { node, .. } | Fact::SeemsUp { node } => Some(Topic::Suspicion(by, *node)),
-        Fact::LearnsRing { .. } => Some(Topic::Ring(by)),
+        Fact::Suspected { node, .. } | Fact::SuspicionCleared { node } => {
+            Some(Topic::Suspicion(by, *node))
+        }
+        Fact::RingReceived { .. } => Some(Topic::Ring(by)),
         _ => None,
     }
 }

@@ -40,25 +40,25 @@ pub(super) fn fact_words(names: &DotNames, by: Endpoint, fact: &Fact) -> String 
         Fact::Coordinates { request, replicas, needed, strictness, .. } => {
             format!("coordinates {request}: {}, {needed} needed, {strictness}", list(replicas))
         }
-        Fact::HandsOn { request, to } => {
+        Fact::Forwarded { request, to } => {
             format!("is not a replica, forwards {request} to {}", name(to))
         }
-        Fact::KnowsAlready { request } => format!("ignores a duplicate of {request}"),
-        Fact::Refuses { request, why } => format!("rejects {request}: {}", refusal(why)),
+        Fact::DuplicateIgnored { request } => format!("ignores a duplicate of {request}"),
+        Fact::RequestRejected { request, why } => format!("rejects {request}: {}", refusal(why)),
         Fact::QuorumMet { request, answers } => format!("quorum met for {request}: {answers}"),
         Fact::QuorumMissed { request, answers, needed } => {
             format!("quorum missed for {request}: {answers} of {needed}")
         }
-        Fact::LateAnswer { request, from } if by == (*from).into() => {
+        Fact::LateResponse { request, from } if by == (*from).into() => {
             format!("late response from its own disk to {request}")
         }
-        Fact::LateAnswer { request, from } => {
+        Fact::LateResponse { request, from } => {
             format!("late response from {} to {request}", name(from))
         }
-        Fact::LeavesBehind { request, primary, .. } => {
+        Fact::WriteMissed { request, primary, .. } => {
             format!("ends {request} without an ack from {}", name(primary))
         }
-        Fact::SeemsDown { node, because } => {
+        Fact::Suspected { node, because } => {
             let because = match because {
                 Subject::Request(it) => request(it),
                 Subject::Poll(_) => "a poll".to_string(),
@@ -72,20 +72,20 @@ pub(super) fn fact_words(names: &DotNames, by: Endpoint, fact: &Fact) -> String 
             };
             format!("suspects {}: timeout on {because}", name(node))
         }
-        Fact::SeemsUp { node } => format!("no longer suspects {}", name(node)),
-        Fact::StandsIn { request, fallback, missing } if by == (*fallback).into() => {
+        Fact::SuspicionCleared { node } => format!("no longer suspects {}", name(node)),
+        Fact::FallbackChosen { request, fallback, missing } if by == (*fallback).into() => {
             format!("acts as the fallback for {} in {request}", name(missing))
         }
-        Fact::StandsIn { request, fallback, missing } => {
+        Fact::FallbackChosen { request, fallback, missing } => {
             format!("{} is the fallback for {} in {request}", name(fallback), name(missing))
         }
         Fact::HintKept { owner, key } => stores_hint(key, name(owner)),
-        Fact::HintOffered { owner, key } => format!("hands off {key} to {}", name(owner)),
+        Fact::HintSent { owner, key } => format!("hands off {key} to {}", name(owner)),
         Fact::HintDelivered { owner, key } => format!("hint delivered to {}: {key}", name(owner)),
-        Fact::HintForgotten { owner, key } => {
+        Fact::HintDeleted { owner, key } => {
             format!("deletes the hint for {}: {key}", name(owner))
         }
-        Fact::HintGrew { owner, key } => {
+        Fact::HintUpdated { owner, key } => {
             format!("keeps the hint for {}: {key} was updated", name(owner))
         }
         Fact::Conflict { request, siblings } => format!("{request} finds {siblings} siblings"),
@@ -95,22 +95,22 @@ pub(super) fn fact_words(names: &DotNames, by: Endpoint, fact: &Fact) -> String 
         Fact::ReadRepair { request, key, node } => {
             format!("read repair of {key} on {} after {request}", name(node))
         }
-        Fact::AsksDurably { request, node } => {
+        Fact::DurableWriteRequested { request, node } => {
             format!("asks {} to store {request} durably", name(node))
         }
         Fact::BufferFlushed { entries } => format!("flushes its write buffer: {entries}"),
         Fact::ClockTruncated { request, node, counter } => {
             format!("drops {}:{counter} from the clock of {request}", name(node))
         }
-        Fact::Overruled { request } => format!("discards {request}: last write wins"),
-        Fact::TombstoneStays { key, node } if by == (*node).into() => {
+        Fact::WriteDiscarded { request } => format!("discards {request}: last write wins"),
+        Fact::TombstoneRetained { key, node } if by == (*node).into() => {
             format!("keeps the tombstone of {key}: local check failed")
         }
-        Fact::TombstoneStays { key, node } => {
+        Fact::TombstoneRetained { key, node } => {
             format!("keeps the tombstone of {key}: {} has not agreed", name(node))
         }
-        Fact::TombstoneReaped { key } => format!("garbage-collects the tombstone of {key}"),
-        Fact::BackgroundSlows { slices } => format!("throttles background tasks to {slices}/s"),
+        Fact::TombstoneCollected { key } => format!("garbage-collects the tombstone of {key}"),
+        Fact::BackgroundThrottled { slices } => format!("throttles background tasks to {slices}/s"),
         Fact::BackgroundRecovers { slices } => format!("speeds up background tasks to {slices}/s"),
         Fact::ChangeHeard { change } => format!("learns of: {}", name(change)),
         Fact::ChangeAgreed { change } => format!("known to all: {}", name(change)),
@@ -126,21 +126,21 @@ pub(super) fn fact_words(names: &DotNames, by: Endpoint, fact: &Fact) -> String 
         Fact::RangesConfirmed { from, ranges: count } => {
             format!("accepts {} from {}", english::counted(*count, "range"), name(from))
         }
-        Fact::RangesGiven { keys } => {
+        Fact::RangesTransferred { keys } => {
             format!("range transfer complete: {}", english::counted(*keys, "key"))
         }
-        Fact::NotMine { key, .. } => format!("is not a replica of {key}"),
+        Fact::NotAReplica { key, .. } => format!("is not a replica of {key}"),
         Fact::ReplicaDropped { key } => format!("drops {key}: its current replicas store it"),
         Fact::HintRerouted { owner, key } => {
             format!("redirects the hint for {}: {key}", name(owner))
         }
-        Fact::Emptied => "has left the ring and stores no data".to_string(),
+        Fact::Decommissioned => "has left the ring and stores no data".to_string(),
         Fact::FetchesRing => "has no ring, fetches it before serving".to_string(),
         Fact::RingFetched { epoch } => format!("has fetched the ring, epoch {epoch}"),
         Fact::Fences { node } => format!("fences {}: it blocks tombstone collection", name(node)),
         Fact::Discards { key } => format!("is fenced, discards {key}"),
         Fact::FenceLifted => "has discarded its data, lifts its fence".to_string(),
-        Fact::RepairBegun { peers } => {
+        Fact::RepairStarted { peers } => {
             format!("starts a repair with {}", english::counted(*peers, "node"))
         }
         Fact::RepairEnded { keys, failed: None } => {
@@ -149,14 +149,14 @@ pub(super) fn fact_words(names: &DotNames, by: Endpoint, fact: &Fact) -> String 
         Fact::RepairEnded { failed: Some(node), .. } => {
             format!("repair incomplete: failed at {}", name(node))
         }
-        Fact::NoRoom => "write failed: disk full".to_string(),
-        Fact::SectorBroken { slot } => {
+        Fact::DiskFull => "write failed: disk full".to_string(),
+        Fact::SectorCorrupted { slot } => {
             format!("{} is corrupted, treated as missing", place(names, slot))
         }
-        Fact::Chooses { request, to, choice: CoordinatorChoice::Fastest } => {
+        Fact::CoordinatorChosen { request, to, choice: CoordinatorChoice::Fastest } => {
             format!("forwards {request} to {}, fastest in the last read", name(to))
         }
-        Fact::Chooses { request, to, .. } => {
+        Fact::CoordinatorChosen { request, to, .. } => {
             format!("forwards {request} to {}, first in the preference list", name(to))
         }
         Fact::PhiCrossed { node, phi, mean } => {
@@ -168,23 +168,23 @@ pub(super) fn fact_words(names: &DotNames, by: Endpoint, fact: &Fact) -> String 
                 tenths = tenths % 10
             )
         }
-        Fact::AnswersAgain { request } => format!("resends the response to {request}"),
-        Fact::Drives { request, to } => format!("routes {request} directly to {}", name(to)),
-        Fact::LearnsRing { from, epoch } => {
+        Fact::ResponseResent { request } => format!("resends the response to {request}"),
+        Fact::ClientRouted { request, to } => format!("routes {request} directly to {}", name(to)),
+        Fact::RingReceived { from, epoch } => {
             format!("fetches the ring from {}, epoch {epoch}", name(from))
         }
-        Fact::NothingThere { request, places } => {
+        Fact::NotFound { request, places } => {
             format!("not found for {request}, empty replicas: {places}")
         }
-        Fact::OutOfReach { request, answers, needed } => {
+        Fact::QuorumUnreachable { request, answers, needed } => {
             format!("quorum impossible for {request}: {answers} of {needed}")
         }
         Fact::TreesBuilt { keys } => {
             format!("builds Merkle trees: {}", english::counted(*keys, "key"))
         }
-        Fact::ExchangeBegun { with, .. } => format!("starts anti-entropy with {}", name(with)),
+        Fact::AntiEntropyStarted { with, .. } => format!("starts anti-entropy with {}", name(with)),
         Fact::KeyRepaired { key, with } => format!("synchronized {key} with {}", name(with)),
-        Fact::ExchangeEnded { with, end, keys, hashes, bytes } => {
+        Fact::AntiEntropyEnded { with, end, keys, hashes, bytes } => {
             let cost = format!("{}, {bytes} bytes", english::counted_as(*hashes, "hash", "hashes"));
             match (end, keys) {
                 (ExchangeEnd::Agreed, 0) => format!("in sync with {}: {cost}", name(with)),

@@ -65,11 +65,11 @@ impl RowFilter {
             | TraceEvent::MessageAltered { sent, .. } => {
                 !trace.message(*sent).is_some_and(|(_, message)| is_routine(message))
             }
-            TraceEvent::Noted { fact: Fact::ExchangeBegun { .. }, .. } => false,
+            TraceEvent::Noted { fact: Fact::AntiEntropyStarted { .. }, .. } => false,
             TraceEvent::Noted { node, fact: Fact::TreesBuilt { .. } } => self.built.insert(*node),
             TraceEvent::Noted {
                 node,
-                fact: Fact::ExchangeEnded { with, end: ExchangeEnd::Agreed, keys: 0, .. },
+                fact: Fact::AntiEntropyEnded { with, end: ExchangeEnd::Agreed, keys: 0, .. },
             } => self.exchanges.insert((*node, *with)),
             TraceEvent::DiskCompleted { asked, outcome, .. } => matches!(
                 (trace.operation(*asked), outcome),
@@ -78,7 +78,7 @@ impl RowFilter {
                     | (Some(Operation::Remove { .. }), Outcome::Removal(Removal::Removed))
             ),
             TraceEvent::Noted { node, fact } => {
-                if let Fact::SeemsUp { node: other } = fact {
+                if let Fact::SuspicionCleared { node: other } = fact {
                     self.probes.remove(&(*node, *other));
                 }
                 true

@@ -275,7 +275,7 @@ impl View {
 
     fn client_note(&mut self, by: ClientId, now: Time, fact: &Fact) {
         match fact {
-            Fact::LearnsRing { from, epoch } => {
+            Fact::RingReceived { from, epoch } => {
                 let client = Shared::make_mut(self.clients.entry(by).or_default());
                 client.ring = Some((*from, *epoch, now));
             }
@@ -284,7 +284,7 @@ impl View {
                     request.replicas = replicas.clone();
                 }
             }
-            Fact::StandsIn { .. } => self.note(NodeId(0), now, fact),
+            Fact::FallbackChosen { .. } => self.note(NodeId(0), now, fact),
             _ => {}
         }
     }
@@ -297,7 +297,7 @@ impl View {
                     request.replicas = replicas.clone();
                 }
             }
-            Fact::StandsIn { request, fallback, missing } => {
+            Fact::FallbackChosen { request, fallback, missing } => {
                 if let Some(request) = self.requests.get_mut(request).map(Shared::make_mut)
                     && request.coordinator.is_none_or(|it| it == by)
                 {
@@ -305,27 +305,27 @@ impl View {
                     request.replicas.push(Replica { node: *fallback, role });
                 }
             }
-            Fact::SeemsDown { node, .. } => {
+            Fact::Suspected { node, .. } => {
                 if let Some(view) = self.node_mut(&by) {
                     view.suspects.insert(*node, now);
                 }
             }
-            Fact::SeemsUp { node } => {
+            Fact::SuspicionCleared { node } => {
                 if let Some(view) = self.node_mut(&by) {
                     view.suspects.remove(node);
                 }
             }
-            Fact::BackgroundSlows { slices } | Fact::BackgroundRecovers { slices } => {
+            Fact::BackgroundThrottled { slices } | Fact::BackgroundRecovers { slices } => {
                 if let Some(view) = self.node_mut(&by) {
                     view.slices = Some(*slices);
                 }
             }
-            Fact::ExchangeBegun { with, .. } => {
+            Fact::AntiEntropyStarted { with, .. } => {
                 if let Some(view) = self.node_mut(&by) {
                     view.exchange = Some((*with, now));
                 }
             }
-            Fact::ExchangeEnded { .. } => {
+            Fact::AntiEntropyEnded { .. } => {
                 if let Some(view) = self.node_mut(&by) {
                     view.exchange = None;
                 }

@@ -3,7 +3,7 @@
 
 use dynamo_core::config::CoordinatorChoice;
 use dynamo_core::knob::Knob;
-use dynamo_core::node::library::Call;
+use dynamo_core::node::client_routing::Call;
 use dynamo_core::{ClientId, Duration, Endpoint, Input, NodeId, Strictness, Zone};
 
 use super::disk::Tear;

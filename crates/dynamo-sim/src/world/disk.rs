@@ -8,9 +8,9 @@ use dynamo_core::{
     Boot, Config, Duration, Engine, History, Key, Operation, Outcome, Shared, Slot, Store, Ticket,
 };
 
-use crate::chance::Chance;
 use crate::latency::Latency;
 use crate::machine::MachineState;
+use crate::randomness::RandomBits;
 use crate::script::Setup;
 use crate::time::Time;
 use crate::trace::{DiskFault, EventId, log_work};
@@ -19,7 +19,7 @@ use crate::trace::{DiskFault, EventId, log_work};
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Tear {
     /// A length drawn by chance.
-    ByChance(Chance),
+    ByChance(RandomBits),
     /// This many, if there are so many.
     Bytes(u32),
 }
@@ -165,7 +165,7 @@ impl Disk {
     }
 
     /// Breaks the replica of a key. Returns its slot, if something readable was there.
-    pub(crate) fn rot(&mut self, key: &Key, chance: Chance) -> Option<Content> {
+    pub(crate) fn rot(&mut self, key: &Key, chance: RandomBits) -> Option<Content> {
         let slot = Slot { store: Store::Main, key: key.clone() };
         let broken = self.engine.as_mut()?.rot(&slot, chance.bits());
         broken.then_some((slot, None))
@@ -200,7 +200,7 @@ impl Disk {
         setup: &Setup,
         machine: &MachineState,
         operation: &Operation,
-        chance: impl FnOnce() -> Chance,
+        chance: impl FnOnce() -> RandomBits,
     ) -> (Time, Time) {
         // A sync that has not begun will store what is in the buffer by then, so it serves for both.
         let waits = |it: &&Asked| it.begins > now && it.operation == Operation::Sync;

@@ -245,7 +245,7 @@ mod tests {
     fn the_queue_gives_what_a_sorted_list_gives() {
         let mut queue = EventQueue::default();
         let mut list: Vec<(u64, u32, Handle)> = Vec::new();
-        let mut chance = crate::chance::Seed(3).draw("agenda", &());
+        let mut chance = crate::randomness::Seed(3).draw("agenda", &());
         let mut draw = |bound: u64| {
             chance = chance.next();
             chance.below(bound)

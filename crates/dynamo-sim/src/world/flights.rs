@@ -4,7 +4,7 @@ use dynamo_core::message::MessageName;
 use dynamo_core::{Message, Shared};
 
 use super::event_queue::Handle;
-use crate::chance::Chance;
+use crate::randomness::RandomBits;
 use crate::trace::EventId;
 
 /// A message in flight.
@@ -17,7 +17,7 @@ pub(super) struct FlightState {
     /// Its arrival or loss in the event queue.
     pub queued: Handle,
     /// Chooses the bit that flips, if one does.
-    pub flip: Option<Chance>,
+    pub flip: Option<RandomBits>,
     /// Whether it waits at the end of a clogged link.
     pub clogged: bool,
 }

@@ -1,7 +1,7 @@
 //! The libraries of clients that coordinate their own requests (6.4).
 
 use dynamo_core::collections::Map;
-use dynamo_core::node::library::{Call, Library};
+use dynamo_core::node::client_routing::{Call, ClientRouter};
 use dynamo_core::{
     ClientId, Effect, Effects, Endpoint, LocalTime, Message, NodeId, RequestId, Shared, Timer,
 };
@@ -13,7 +13,7 @@ use crate::trace::{EventId, Recorder, TraceEvent};
 /// A library and its timers.
 #[derive(Clone, Debug)]
 pub(super) struct LibraryHost {
-    library: Library,
+    library: ClientRouter,
     timers: Map<Timer, Handle>,
     /// How often it was called: chance is drawn from it.
     calls: u64,
@@ -28,7 +28,7 @@ impl<A: Actor> World<A> {
         let listed = (!self.retired.is_empty())
             .then(|| self.nodes.names().filter(|node| self.is_listed(*node)).collect());
         let host = self.libraries.entry(client).or_insert_with(|| LibraryHost {
-            library: Library::new(client, self.config.clone(), self.setup.ring().into())
+            library: ClientRouter::new(client, self.config.clone(), self.setup.ring().into())
                 .in_zone(self.setup.client_zones.get(&client).cloned()),
             timers: Map::new(),
             calls: 0,

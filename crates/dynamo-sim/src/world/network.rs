@@ -6,9 +6,9 @@ use dynamo_core::Duration;
 use dynamo_core::collections::Map;
 use dynamo_core::message::MessageName;
 
-use crate::chance::Chance;
 use crate::hold::reference;
 use crate::links::Links;
+use crate::randomness::RandomBits;
 use crate::rate::Rate;
 use crate::script::{MessageFault, MessageRef, Setup};
 use crate::time::Time;
@@ -23,7 +23,7 @@ pub struct Delivery {
     /// When and why it is lost on its way, if it is.
     pub loss: Option<(Time, Loss)>,
     /// Chooses the bit that flips on its way, if one does.
-    pub flip: Option<Chance>,
+    pub flip: Option<RandomBits>,
 }
 
 impl Delivery {
@@ -99,7 +99,7 @@ impl Network {
         let flip = (settings.corruption != Rate::NEVER)
             .then(|| setup.seed.draw("corruption", &(name, attempt)))
             .filter(|chance| settings.corruption.hits(chance.bits()))
-            .map(Chance::next);
+            .map(RandomBits::next);
         // A message that chance has dropped above leaves the fault to the next of its name.
         match self.take_fault(name) {
             None | Some(MessageFault::Deliver) => (Delivery { flip, ..Delivery::at(due) }, copy),

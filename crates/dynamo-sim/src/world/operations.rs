@@ -2,7 +2,7 @@
 //! own library, are retried after silence, and end.
 
 use dynamo_core::message::{Get, Hop, Put};
-use dynamo_core::node::library::Call;
+use dynamo_core::node::client_routing::Call;
 use dynamo_core::{Duration, Message, NodeId, RequestId, Shared};
 
 use super::clients::{Clients, Held, OpenOperation};

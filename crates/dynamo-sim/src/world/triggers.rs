@@ -112,8 +112,8 @@ mod tests {
                 let (by, owner, key) = (NodeId(by).into(), NodeId(owner), Key::new(key).unwrap());
                 let fact = match kind {
                     0 => Fact::HintKept { owner, key },
-                    1 => Fact::HintGrew { owner, key },
-                    _ => Fact::Emptied,
+                    1 => Fact::HintUpdated { owner, key },
+                    _ => Fact::Decommissioned,
                 };
                 let expected = waiting.extract_if(.., |(_, pattern)| pattern.matches(by, &fact));
                 let expected: Vec<u32> = expected.map(|(index, _)| index).collect();

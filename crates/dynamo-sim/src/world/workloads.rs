@@ -3,7 +3,7 @@
 use dynamo_core::{ClientId, Duration, Key, RequestId, Value};
 
 use super::{Actor, QueuedEvent, World};
-use crate::chance::{Chance, Seed};
+use crate::randomness::{RandomBits, Seed};
 use crate::rate::Rate;
 use crate::script::{Command, ContextChoice, OperationCommand, OperationKind, Workload};
 use crate::time::Time;
@@ -91,7 +91,7 @@ impl<A: Actor> World<A> {
 
 impl RunningWorkload {
     /// Ignores `deletes`, so that varying it leaves times, clients and keys as they are.
-    fn draw(&self, seed: Seed, purpose: &'static str) -> Chance {
+    fn draw(&self, seed: Seed, purpose: &'static str) -> RandomBits {
         let workload = Workload { deletes: Rate::NEVER, ..self.workload };
         seed.draw(purpose, &(workload, self.began, self.index))
     }

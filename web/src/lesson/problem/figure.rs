@@ -3,7 +3,7 @@
 use std::cell::Cell;
 
 use dynamo_core::NodeId;
-use dynamo_lessons::practice::{Figure, Kind, Part, Problem};
+use dynamo_lessons::practice::{Figure, Part, PracticeProblem, ProblemKind};
 use dynamo_session::course::study::Study;
 use dynamo_session::session::Session;
 
@@ -26,7 +26,7 @@ struct Answer {
 }
 
 /// Only what the statement gives: unlike the picture of the run, it marks no range and no replica.
-pub(super) fn question(problem: &Problem) -> Option<Html> {
+pub(super) fn question(problem: &PracticeProblem) -> Option<Html> {
     // With N, the ring has every given, also once the statement has scrolled away.
     let lines = vec![format!("N = {}", problem.script.setup.quorum.n())];
     let label = "The tokens and keys of the statement on a ring".into();
@@ -73,7 +73,7 @@ fn answered(study: &Study) -> Option<Html> {
     let (kind, problem) = study.practice.as_ref()?.problems.get(study.step)?;
     let figure = problem.figure.as_ref()?;
     let answer = match (kind, &problem.parts[..]) {
-        (Kind::PreferenceList, [primaries, holders]) => {
+        (ProblemKind::PreferenceList, [primaries, holders]) => {
             walk(figure, &primaries.answer, &holders.answer)
         }
         (_, parts) => moves(figure, parts),

@@ -1,6 +1,6 @@
 //! Decides what an embed shows, and where. It needs no browser.
 
-use dynamo_explain::steps::Kind;
+use dynamo_explain::steps::StepKind;
 use dynamo_lessons::Tab;
 use dynamo_session::host::figure::is_unplayed;
 use dynamo_session::selection::panel::Panel;
@@ -212,5 +212,5 @@ impl Situation<'_> {
 fn has_fault_or_traffic(shown: &Shown) -> bool {
     let index = shown.run.index();
     index.loads.at(shown.view.moment).is_some()
-        || index.steps.all().iter().any(|step| step.kind == Kind::Fault)
+        || index.steps.all().iter().any(|step| step.kind == StepKind::Fault)
 }

@@ -18,7 +18,7 @@ use crate::lesson::feedback::feedback;
 use crate::lesson::problem;
 use crate::lesson::score::Credit;
 use crate::lesson::slide::presented;
-use crate::lesson::step::LessonStep;
+use crate::lesson::step::StepPanel;
 use crate::page::notices::Notices;
 use crate::page::regions::Part;
 use crate::page::ring::RingArea;
@@ -89,7 +89,7 @@ impl Drawing<'_> {
                 if let Some(slide) = presented(session, self.dispatch) {
                     { slide }
                 } else if let Some(study) = session.document.study().cloned() {
-                    <LessonStep results={session.results(&study)} is_over={session.is_step_over()} {is_playing} {credit} {study} is_aside={!session.document.is_lesson()} />
+                    <StepPanel results={session.results(&study)} is_over={session.is_step_over()} {is_playing} {credit} {study} is_aside={!session.document.is_lesson()} />
                 }
                 if let Some(chapter) = chapter { <Tour shown={shown.clone()} {chapter} {is_playing} /> }
             </>

@@ -20,7 +20,7 @@ use crate::page::notices::Notices;
 use crate::page::regions::{Part, Room};
 use crate::page::ring::RingArea;
 use crate::panels::selected::selection_bar;
-use crate::panels::status::{ClusterStatus, Place};
+use crate::panels::status::{Place, StatusPanel};
 use crate::panels::totals::Totals;
 use crate::state::store::Dispatch;
 use crate::state::surface::Surface;
@@ -89,7 +89,7 @@ impl Drawing<'_> {
     pub(crate) fn notice(&self) -> Html {
         let notes = if self.are_notes_below_ring() { Html::default() } else { self.notes() };
         let status = if self.layout.has_status() { self.shown.status.clone() } else { None };
-        html! { <>{ notes }<ClusterStatus {status} place={Place::Stage} /></> }
+        html! { <>{ notes }<StatusPanel {status} place={Place::Stage} /></> }
     }
 
     fn are_notes_below_ring(&self) -> bool {

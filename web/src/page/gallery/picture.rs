@@ -38,7 +38,7 @@ pub(crate) fn Picture(PictureProps { lesson }: &PictureProps) -> Html {
 mod tests {
     use dynamo_session::selection::Mode;
     use dynamo_session::shown::cover::{self, COVERS};
-    use dynamo_session::shown::sight::Sight;
+    use dynamo_session::shown::ring_data::RingData;
 
     const MOST_RECORDS: usize = 8_000;
 
@@ -46,7 +46,7 @@ mod tests {
     fn the_first_lessons_and_those_about_the_whole_cluster_each_have_their_own_picture() {
         let sights = COVERS.map(|(name, _)| cover::of_lesson(name, MOST_RECORDS).expect(name));
         // The state of a tile is in its classes, so these say what one sees at a glance.
-        let look = |it: &Sight| {
+        let look = |it: &RingData| {
             it.items(Default::default())
                 .into_iter()
                 .map(|it| it.class)
@@ -64,7 +64,7 @@ mod tests {
         let lessons = dynamo_lessons::syllabus().into_iter().flat_map(|it| it.lessons);
         let lessons = lessons.map(|it| (cover::of_lesson(&it.name, MOST_RECORDS), it.name));
         for (sight, name) in lessons {
-            let Sight { view, focus: key, .. } = sight.expect(&name);
+            let RingData { view, focus: key, .. } = sight.expect(&name);
             assert!(key.is_none() || !view.minted.is_empty(), "{name}");
         }
     }

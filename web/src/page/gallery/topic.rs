@@ -1,16 +1,16 @@
 //! The card of a topic: its sections of the article, chapters, lessons, practice and examples.
 
 use dynamo_lessons::Entry;
-use dynamo_lessons::practice::Kind;
+use dynamo_lessons::practice::ProblemKind;
 use dynamo_session::course::drill;
 use dynamo_session::course::progress::{Next, Progress};
 use dynamo_session::course::standing::Standing;
-use dynamo_session::course::task::Task;
+use dynamo_session::course::task::GradedTask;
 use dynamo_session::course::topics::Topic;
 use dynamo_session::document::route::Route;
 use dynamo_session::session::Navigate;
 use dynamo_session::tour::chapter::Chapter;
-use dynamo_session::tour::famous::Famous;
+use dynamo_session::tour::examples::Example;
 use dynamo_sim::english;
 use itertools::Itertools;
 
@@ -82,15 +82,15 @@ impl Cards<'_> {
     fn practice(&self, lessons: &[Entry]) -> Option<Html> {
         let names = lessons.iter().map(|entry| entry.name.as_str()).collect_vec();
         let set = drill::of(&names)?;
-        let kinds = Kind::ALL.iter().filter(|kind| set.count(**kind) > 0);
+        let kinds = ProblemKind::ALL.iter().filter(|kind| set.count(**kind) > 0);
         let title = english::capitalized(&kinds.map(|kind| kind.title().to_lowercase()).join(", "));
         let about = format!("{} problems", set.entries().count());
         let link = onward::link_to_practice(self.dispatch, set);
         Some(link.draw(ROW, Some(about), label("Practice", &title, None)))
     }
 
-    fn examples(&self, examples: &[Famous]) -> Html {
-        let row = |example: &Famous| {
+    fn examples(&self, examples: &[Example]) -> Html {
+        let row = |example: &Example| {
             let on_open = self.dispatch.callback(Navigate::PlayExample(*example));
             let link = Link::new(&Route::Example(*example, None), on_open);
             link.draw(ROW, Some(example.about()), label("", example.title(), None))
@@ -129,7 +129,7 @@ fn status(Cards { dispatch, progress, .. }: &Cards, name: &str) -> Option<Html> 
     }
     let lesson = dynamo_lessons::named(name)?.ok()?;
     let results = dispatch.workspace().homework.own_results(name).unwrap_or_default();
-    let standing = Standing::of_stored(&Task::of_lesson(&lesson), &results);
+    let standing = Standing::of_stored(&GradedTask::of_lesson(&lesson), &results);
     let is_complete = standing.open == 0;
     let mut parts = Vec::new();
     if let Some(step) = step

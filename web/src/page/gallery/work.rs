@@ -1,7 +1,7 @@
 //! "Your work": the list of the user's documents.
 
 use dynamo_session::session::Session;
-use dynamo_session::storage::library::{Kind, Listed, Status};
+use dynamo_session::storage::library::{DocumentKind, DocumentStatus, Listed};
 use dynamo_session::storage::workspace::Workspace;
 use dynamo_sim::english;
 
@@ -62,10 +62,10 @@ pub(crate) fn YourWork() -> Html {
 /// The untitled runs, below a heading with the button that deletes all of them.
 fn untitled_runs(mut runs: Vec<Listed>, dispatch: &Dispatch) -> Html {
     let count = |status| runs.iter().filter(|run| run.status == status).count();
-    let stored = count(Status::Stored);
-    let unstored = count(Status::Unstored);
-    let cleared = count(Status::Cleared);
-    runs.retain(|run| run.status != Status::Cleared);
+    let stored = count(DocumentStatus::Stored);
+    let unstored = count(DocumentStatus::Unstored);
+    let cleared = count(DocumentStatus::Cleared);
+    runs.retain(|run| run.status != DocumentStatus::Cleared);
     let button = |name: &'static str, then: fn(&mut Workspace, &Session) -> Session| {
         let dispatch = dispatch.clone();
         let onclick = move |_| dispatch.change(&then);
@@ -153,7 +153,7 @@ fn save(dispatch: &Dispatch, Listed { entry, .. }: &Listed) {
 
 fn delete_or_restore(dispatch: &Dispatch, Listed { id, status, .. }: &Listed) {
     dispatch.change(&|workspace, session| {
-        if *status != Status::Deleted {
+        if *status != DocumentStatus::Deleted {
             return workspace.delete(session, id);
         }
         workspace.restore(id);
@@ -177,7 +177,7 @@ fn Row(RowProps { listed }: &RowProps) -> Html {
         let onclick = move |_| then(&shared.0, &shared.1);
         html! { <button type="button" class="button" aria-describedby={label.clone()} {onclick}>{ name }</button> }
     };
-    let is_deleted = *status == Status::Deleted;
+    let is_deleted = *status == DocumentStatus::Deleted;
     html! {
         <li class={classes!("work-row", is_deleted.then_some("is-deleted"))}>
             <div class="work-text">
@@ -186,14 +186,14 @@ fn Row(RowProps { listed }: &RowProps) -> Html {
                 if let Some(name) = entry.shown_branch().filter(|_| entry.is_kept && !is_deleted) {
                     { tag::hint(format!("Shows the branch “{name}”, not the original.")) }
                 }
-                if *status == Status::Unstored {
+                if *status == DocumentStatus::Unstored {
                     <p class="error">{ "Not stored: this browser's storage is full or blocked. Save it as a file, or delete others." }</p>
                 }
             </div>
             <div class="work-actions">
                 if !is_deleted {
-                    { button("Open", if entry.kind == Kind::Draft { open_draft } else { open }) }
-                    if entry.is_kept && entry.kind != Kind::Draft { { button("Present", present) } }
+                    { button("Open", if entry.kind == DocumentKind::Draft { open_draft } else { open }) }
+                    if entry.is_kept && entry.kind != DocumentKind::Draft { { button("Present", present) } }
                     { button(SAVE_AS_A_FILE, save) }
                 }
                 // One button for both, so that the focus stays on it.

@@ -9,7 +9,7 @@ use dynamo_session::commands::presets::Preset;
 use dynamo_session::selection::topic::Topic;
 use dynamo_session::session::{Action, Select};
 use dynamo_session::shown::Shown;
-use dynamo_session::status::{Status, has_departed};
+use dynamo_session::status::{ClusterStatus, has_departed};
 use dynamo_sim::script::Workload;
 use dynamo_sim::{Command, english};
 use gloo_timers::callback::Timeout;
@@ -22,14 +22,14 @@ use crate::kit::pane::reveal_start;
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::panels::bar::Fault;
-use crate::panels::status::{ClusterStatus, Place};
+use crate::panels::status::{Place, StatusPanel};
 use crate::state::store::Dispatch;
 use crate::words::CREATE_A_CONFLICT;
 
 #[derive(PartialEq)]
 pub(crate) struct Breaking {
     offers: Vec<Offer>,
-    status: Option<Rc<Status>>,
+    status: Option<Rc<ClusterStatus>>,
     traffic: Traffic,
     can_reset: bool,
 }
@@ -89,7 +89,7 @@ impl Breaking {
                     { self.buttons(dispatch) }
                     { self.traffic.switch(dispatch) }
                 </div>
-                <ClusterStatus status={self.status.clone()} place={if self.can_reset { Place::Column } else { Place::Embed }} />
+                <StatusPanel status={self.status.clone()} place={if self.can_reset { Place::Column } else { Place::Embed }} />
             </>
         };
         group("Break it", html! { <>{ rate }{ reset }</> }, body)

@@ -4,7 +4,7 @@ use dynamo_core::Key;
 use dynamo_session::commands::merkle::MerkleStep;
 use dynamo_session::commands::offers::obstacle;
 use dynamo_session::commands::presets::Preset;
-use dynamo_session::session::{Action, Input};
+use dynamo_session::session::{Action, UserInput};
 use dynamo_session::shown::Shown;
 use dynamo_sim::Command;
 
@@ -62,8 +62,8 @@ impl Offer {
             }
             Press::Do(command) => (Action::in_turn(command), None),
             Press::Preset(preset) => (Action::in_turn(preset), None),
-            Press::AddKeys => (Action::InTurn(Input::AddKeys(BATCH)), None),
-            Press::Merkle(step) => (Action::InTurn(Input::Merkle(step)), None),
+            Press::AddKeys => (Action::InTurn(UserInput::AddKeys(BATCH)), None),
+            Press::Merkle(step) => (Action::InTurn(UserInput::Merkle(step)), None),
             Press::Blocked(why) => (Action::Say(why.clone()), Some(why)),
         };
         let label = (self.name != self.text).then(|| self.name.clone());

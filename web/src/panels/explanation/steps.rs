@@ -1,18 +1,18 @@
 //! The steps of an explanation, as a list of buttons. Each shows its picture on the ring.
 
-use dynamo_explain::walkthrough::{Line, Part, State, Step};
+use dynamo_explain::walkthrough::{Part, State, WhyLine, WhyStep};
 use dynamo_session::session::Explain;
 use yew::prelude::*;
 
 use crate::parts::Chip;
 use crate::state::store::Dispatch;
 
-pub(crate) fn list(dispatch: &Dispatch, steps: &[Step], current: Option<usize>) -> Html {
+pub(crate) fn list(dispatch: &Dispatch, steps: &[WhyStep], current: Option<usize>) -> Html {
     let item = |(index, step)| item(dispatch, index, step, current == Some(index));
     html! { <ol class="plain reasons">{ for steps.iter().enumerate().map(item) }</ol> }
 }
 
-fn item(dispatch: &Dispatch, index: usize, step: &Step, is_current: bool) -> Html {
+fn item(dispatch: &Dispatch, index: usize, step: &WhyStep, is_current: bool) -> Html {
     let (class, state) = match step.state {
         State::Done => ("is-done", "Done"),
         State::Failed => ("is-failed", "Failed"),
@@ -39,7 +39,7 @@ fn item(dispatch: &Dispatch, index: usize, step: &Step, is_current: bool) -> Htm
     }
 }
 
-fn line(line: &Line) -> Html {
+fn line(line: &WhyLine) -> Html {
     let part = |part: &Part| match part {
         Part::Words(words) => words.into(),
         Part::Clock(clock) => span("reason-clock", clock.into()),

@@ -3,7 +3,7 @@
 
 use dynamo_analysis::account::Origin;
 use dynamo_analysis::causality::Question;
-use dynamo_session::commands::premise::choices::Choice;
+use dynamo_session::commands::what_if::choices::Choice;
 use dynamo_session::session::Replaying;
 use dynamo_session::shown::Shown;
 use dynamo_session::trace::asked;
@@ -19,7 +19,7 @@ use crate::state::surface::Surface;
 pub(crate) const REPLAY_DELAY: u32 = 100;
 
 #[derive(PartialEq, Properties)]
-pub(crate) struct WhatIfProps {
+pub(crate) struct WhatIfMenuProps {
     pub shown: Shown,
     /// The result of a finished request, or else nothing is offered.
     pub question: Question,
@@ -30,7 +30,9 @@ pub(crate) struct WhatIfProps {
 }
 
 #[component]
-pub(crate) fn WhatIf(WhatIfProps { shown, question, faults, is_draft }: &WhatIfProps) -> Html {
+pub(crate) fn WhatIfMenu(
+    WhatIfMenuProps { shown, question, faults, is_draft }: &WhatIfMenuProps,
+) -> Html {
     let dispatch = use_dispatch();
     let session = dispatch.session();
     // A comparison would be replaced, and a lesson has its own course.

@@ -11,7 +11,7 @@ use dynamo_core::{Duration, Endpoint, Message, Shared, Store};
 use dynamo_explain::label::record_label;
 use dynamo_explain::steps::purpose;
 use dynamo_session::commands::message_faults::is_changeable;
-use dynamo_session::session::{Action, Input, Playback};
+use dynamo_session::session::{Action, Playback, UserInput};
 use dynamo_session::shown::phrase::Phrase;
 use dynamo_session::shown::{Shown, log};
 use dynamo_session::trace::hold::{overtaking_get, release};
@@ -191,14 +191,15 @@ pub(crate) fn faults(shown: &Shown, dispatch: &Dispatch, id: EventId, name: &Mes
         }));
     } else if is_possible(false) && !is_ever_held(shown, id) {
         actions.push(match hold::reference(name) {
-            Some(_) => ("Hold".into(), Action::Now(Input::Hold(id))),
-            None => {
-                ("Delay 50 ms".into(), Action::Now(Input::WhatIf(id, Some(Duration::millis(50)))))
-            }
+            Some(_) => ("Hold".into(), Action::Now(UserInput::Hold(id))),
+            None => (
+                "Delay 50 ms".into(),
+                Action::Now(UserInput::WhatIf(id, Some(Duration::millis(50)))),
+            ),
         });
     }
     actions.extend(
-        is_possible(true).then(|| (String::from("Drop"), Action::Now(Input::WhatIf(id, None)))),
+        is_possible(true).then(|| (String::from("Drop"), Action::Now(UserInput::WhatIf(id, None)))),
     );
     html! {
         if !actions.is_empty() {

@@ -4,20 +4,20 @@ use std::rc::Rc;
 
 use dynamo_analysis::causality::Question;
 use dynamo_check::audit::Audit;
-use dynamo_lab::histogram::Example;
+use dynamo_lab::histogram::SampleRun;
 use dynamo_session::session::{Explain, Navigate};
-use dynamo_sim::chance::Seed;
 use dynamo_sim::history::{Bookmark, Saved};
+use dynamo_sim::randomness::Seed;
 use dynamo_sim::trace::EventId;
 use dynamo_sim::{Run, Script, Time, TraceEvent};
 
 use crate::state::store::Dispatch;
 
 /// Opens the run of a script at an event, under a title.
-pub(crate) type Opener = Rc<dyn Fn(&str, Example, &str)>;
+pub(crate) type Opener = Rc<dyn Fn(&str, SampleRun, &str)>;
 
 /// `run` is the script of the example's cell.
-pub(crate) fn open(run: &str, example: Example, title: &str, dispatch: &Dispatch) {
+pub(crate) fn open(run: &str, example: SampleRun, title: &str, dispatch: &Dispatch) {
     let Ok(mut script) = run.parse::<Script>() else { return };
     script.setup.seed = Seed(example.seed);
     script.about = vec![format!("# {title}: a sample run")];

@@ -2,7 +2,7 @@
 
 use std::cell::RefCell;
 
-use dynamo_lab::study::Study;
+use dynamo_lab::study::Sweep;
 use dynamo_sim::english;
 use yew::prelude::*;
 
@@ -15,8 +15,8 @@ pub(crate) const STOPPED: &str = "Stopped. These are the results so far.";
 #[derive(Clone, Copy)]
 pub(crate) enum Phase<'a> {
     Ready,
-    Going(&'a RefCell<Study>, u64),
-    Stopped(&'a RefCell<Study>, u64),
+    Going(&'a RefCell<Sweep>, u64),
+    Stopped(&'a RefCell<Sweep>, u64),
 }
 
 impl Phase<'_> {

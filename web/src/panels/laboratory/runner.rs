@@ -5,7 +5,7 @@ use std::cell::RefCell;
 use std::rc::{Rc, Weak};
 
 use dynamo_core::wire;
-use dynamo_lab::study::{Batch, Study};
+use dynamo_lab::study::{Batch, Sweep};
 use gloo_events::{EventListener, EventListenerOptions};
 use gloo_timers::callback::Interval;
 use gloo_utils::{document, window};
@@ -32,7 +32,7 @@ pub fn run_batch(batch: &[u8]) -> Option<Vec<u8>> {
 
 /// Runs a study up to a number of seeds while there is one, and renders the component as it goes.
 #[hook]
-pub(crate) fn use_runner(work: Option<(Rc<RefCell<Study>>, u64)>, on_finished: Callback<()>) {
+pub(crate) fn use_runner(work: Option<(Rc<RefCell<Sweep>>, u64)>, on_finished: Callback<()>) {
     let redraw = use_force_update();
     use_effect_with(work.as_ref().map(|(study, seeds)| (Rc::as_ptr(study), *seeds)), move |_| {
         let on_progress = Callback::from(move |is_finished| match is_finished {
@@ -46,7 +46,7 @@ pub(crate) fn use_runner(work: Option<(Rc<RefCell<Study>>, u64)>, on_finished: C
 
 /// Works until the study is finished or this is dropped.
 struct Runner {
-    study: Rc<RefCell<Study>>,
+    study: Rc<RefCell<Sweep>>,
     seeds: u64,
     /// Told whether the study is finished, whenever it should be drawn.
     on_progress: Callback<bool>,
@@ -77,7 +77,7 @@ type Shared = Rc<RefCell<Runner>>;
 
 impl Runner {
     /// Starts to run each cell up to this number of seeds.
-    fn start(study: Rc<RefCell<Study>>, seeds: u64, on_progress: Callback<bool>) -> Shared {
+    fn start(study: Rc<RefCell<Sweep>>, seeds: u64, on_progress: Callback<bool>) -> Shared {
         let next = study.borrow().runs();
         let (drawn_at, threads, slices, finished) = (0.0, Vec::new(), None, Vec::new());
         let runner =

@@ -8,8 +8,8 @@ mod table;
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use dynamo_lab::study::Study;
-use dynamo_lab::tune::{Depth, Input, Inputs, Tuning};
+use dynamo_lab::study::Sweep;
+use dynamo_lab::tune::{Depth, Inputs, TuneInput, Tuning};
 use dynamo_session::shown::Shown;
 use dynamo_sim::script::half_width;
 
@@ -42,17 +42,17 @@ pub(crate) struct TuneProps {
 
 #[derive(Default)]
 struct State {
-    /// The fields, in the order of [`Input::ALL`].
+    /// The fields, in the order of [`TuneInput::ALL`].
     texts: Vec<String>,
     is_pinned: bool,
-    error: Option<(Input, String)>,
+    error: Option<(TuneInput, String)>,
     /// Whether the latencies are those of measured requests.
     is_measured: bool,
     /// Whether the fields of the cluster are shown before the user asks for them.
     is_unfolded: bool,
     tuning: Option<Rc<RefCell<Tuning>>>,
     /// The study that is not finished yet, and the seed at which it ends.
-    stage: Option<(Rc<RefCell<Study>>, u64)>,
+    stage: Option<(Rc<RefCell<Sweep>>, u64)>,
     has_all: bool,
     is_going: bool,
     /// The link that was asked for, and whether it was copied.
@@ -60,16 +60,20 @@ struct State {
 }
 
 impl State {
-    fn read(&self) -> Result<Inputs, (Input, String)> {
+    fn read(&self) -> Result<Inputs, (TuneInput, String)> {
         let typed = Vec::from_iter(self.texts.iter().map(|text| half_width(text)));
-        let texts = Input::ALL.iter().zip(&typed).map(|(it, text)| (it.0, text.as_str()));
+        let texts = TuneInput::ALL.iter().zip(&typed).map(|(it, text)| (it.0, text.as_str()));
         Inputs::read(&texts.filter(|(input, _)| self.has(*input)).collect::<Vec<_>>())
     }
 
-    fn has(&self, input: Input) -> bool {
+    fn has(&self, input: TuneInput) -> bool {
         match input {
-            Input::Delay => half_width(&self.texts[Input::DataCentres as usize]).trim() != "1",
-            Input::MeasuredAt | Input::WriteMedian | Input::WriteP99 => self.is_measured,
+            TuneInput::Delay => {
+                half_width(&self.texts[TuneInput::DataCentres as usize]).trim() != "1"
+            }
+            TuneInput::MeasuredAt | TuneInput::WriteMedian | TuneInput::WriteP99 => {
+                self.is_measured
+            }
             _ => true,
         }
     }
@@ -80,8 +84,8 @@ impl State {
     }
 
     fn start(&mut self, inputs: &Inputs) {
-        self.texts = Input::ALL.iter().map(|it| inputs.text(it.0)).collect();
-        self.is_measured = !self.texts[Input::MeasuredAt as usize].is_empty();
+        self.texts = TuneInput::ALL.iter().map(|it| inputs.text(it.0)).collect();
+        self.is_measured = !self.texts[TuneInput::MeasuredAt as usize].is_empty();
         (self.link, self.error, self.has_all) = (None, None, false);
         // Hidden fields keep their text, but do not count.
         self.run(Tuning::new(self.read().unwrap_or_else(|_| inputs.clone())));
@@ -133,7 +137,7 @@ impl State {
     }
 
     /// Unlike typing, a choice takes effect at once.
-    fn choose(&mut self, input: Input, text: String) {
+    fn choose(&mut self, input: TuneInput, text: String) {
         self.edit(input, text);
         if let Some(inputs) = self.validate() {
             self.start(&inputs);
@@ -143,10 +147,10 @@ impl State {
     /// The user enters the measurements next, so nothing starts yet.
     fn choose_latencies(&mut self, measured_at: String) {
         self.is_measured = !measured_at.is_empty();
-        self.edit(Input::MeasuredAt, measured_at);
+        self.edit(TuneInput::MeasuredAt, measured_at);
     }
 
-    fn edit(&mut self, input: Input, text: String) {
+    fn edit(&mut self, input: TuneInput, text: String) {
         self.texts[input as usize] = text;
         (self.is_pinned, self.is_going, self.error, self.link) = (true, false, None, None);
     }
@@ -160,7 +164,7 @@ impl State {
     }
 }
 
-fn id(input: Input) -> String {
+fn id(input: TuneInput) -> String {
     format!("tune-{}", input.name())
 }
 

@@ -4,7 +4,7 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
-use dynamo_merge::{Comparison, Draft, Line, Rule, Start, folds};
+use dynamo_merge::{CardLine, Comparison, Draft, Rule, Start, folds};
 use dynamo_sim::english;
 use yew::prelude::*;
 
@@ -59,7 +59,7 @@ impl Strip {
 
 impl Cards<'_> {
     /// All cards. `cautions` are about the whole result.
-    pub(crate) fn html(&self, lines: &[Line], cautions: &[String]) -> Html {
+    pub(crate) fn html(&self, lines: &[CardLine], cautions: &[String]) -> Html {
         let mut strips = vec![self.heads()];
         if self.draft.is_text {
             strips.push(self.as_text(lines));
@@ -132,7 +132,7 @@ impl Cards<'_> {
         self.strip("is-head", &side, result)
     }
 
-    fn add_lines(&self, lines: &[Line], strips: &mut Vec<Strip>) {
+    fn add_lines(&self, lines: &[CardLine], strips: &mut Vec<Strip>) {
         let (folds, mut hidden) = (folds(lines), 0..0);
         for (at, line) in lines.iter().enumerate() {
             if let Some(fold) = folds.iter().find(|fold| fold.start == at) {
@@ -160,7 +160,7 @@ impl Cards<'_> {
     }
 
     /// Every card shows the fold, but the keyboard stops at only one of them.
-    fn fold(&self, at: usize, first: &Line, count: usize) -> Strip {
+    fn fold(&self, at: usize, first: &CardLine, count: usize) -> Strip {
         let label = english::counted(count, "equal row");
         let button = |is_copy: bool| {
             html! {
@@ -182,7 +182,7 @@ impl Cards<'_> {
     }
 
     /// Each value as one text. While a row is open, the result has what is settled so far.
-    fn as_text(&self, lines: &[Line]) -> Strip {
+    fn as_text(&self, lines: &[CardLine]) -> Strip {
         let (draft, choose) = (self.draft.clone(), self.choose.clone());
         let oninput = on_type(move |text| choose.emit(draft.starting(Start::Typed(text))));
         let (value, placeholder) = match self.comparison.text(self.draft) {

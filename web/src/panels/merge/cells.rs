@@ -1,6 +1,6 @@
 //! What a card shows in one line: a sibling's choice, or the result with its warnings.
 
-use dynamo_merge::{Choice, Line, Phrase, Remedy, Row, Warning, Wording};
+use dynamo_merge::{CardLine, Choice, Phrase, Remedy, Row, Warning, Wording};
 use yew::prelude::*;
 
 use super::cards::Cards;
@@ -23,7 +23,7 @@ fn phrase(phrase: &Phrase, field: Option<Html>) -> Html {
 }
 
 impl Cards<'_> {
-    pub(crate) fn side(&self, line: &Line, column: usize) -> Html {
+    pub(crate) fn side(&self, line: &CardLine, column: usize) -> Html {
         let Some(side) = &line.sides[column] else { return Html::default() };
         let Some(at) = line.row.filter(|_| line.is_choice) else { return phrase(side, None) };
         let row = &self.comparison.rows()[at];
@@ -53,7 +53,7 @@ impl Cards<'_> {
         self.choose.reform(move |()| comparison.choose(&draft, row, column))
     }
 
-    pub(crate) fn result(&self, line: &Line) -> Html {
+    pub(crate) fn result(&self, line: &CardLine) -> Html {
         let mut parts = vec![Html::default(), Html::default(), self.warnings(line)];
         if let Some(result) = &line.result {
             let row = line.row.map(|at| &self.comparison.rows()[at]);
@@ -93,7 +93,7 @@ impl Cards<'_> {
         html! { <MatchingField {list} {on_choose} /> }
     }
 
-    pub(crate) fn warnings(&self, line: &Line) -> Html {
+    pub(crate) fn warnings(&self, line: &CardLine) -> Html {
         let Some(at) = line.row else { return Html::default() };
         let warning = |Warning { sentence, label, remedy }: &Warning| {
             let onclick = match remedy {

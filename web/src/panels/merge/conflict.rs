@@ -4,7 +4,7 @@ use dynamo_core::Value;
 use dynamo_merge::value_too_long;
 use dynamo_session::commands::conflict::conflicting_values;
 use dynamo_session::commands::presets::Preset;
-use dynamo_session::session::{Action, Input, Session};
+use dynamo_session::session::{Action, Session, UserInput};
 
 use crate::kit::dialog::Dialog;
 use crate::kit::fields::{Field, on_submit, on_type};
@@ -79,7 +79,7 @@ pub(crate) fn ConflictDialog(
         if let [Ok(one), Ok(other)] = values.clone() {
             dispatch.dialogs().forget_conflict();
             dispatch.close_dialog();
-            dispatch.dispatch(Action::InTurn(Input::Conflict([one, other])));
+            dispatch.dispatch(Action::InTurn(UserInput::Conflict([one, other])));
         }
     });
     html! {

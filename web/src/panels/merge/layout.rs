@@ -1,6 +1,6 @@
 //! How the cards of a merge are arranged in the room that they have.
 
-use dynamo_merge::Line;
+use dynamo_merge::CardLine;
 
 /// The narrowest card for a sibling, and one whose head has room for Keep; in pixels.
 const NARROWEST: usize = 136;
@@ -21,7 +21,7 @@ pub(crate) enum Layout {
 
 impl Layout {
     /// The layout with the most columns in which the siblings' words stay whole.
-    pub(crate) fn of(lines: &[Line], siblings: usize, width: usize) -> Layout {
+    pub(crate) fn of(lines: &[CardLine], siblings: usize, width: usize) -> Layout {
         let mut card = NARROWEST;
         for line in lines {
             for side in line.sides.iter().flatten() {

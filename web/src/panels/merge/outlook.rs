@@ -1,6 +1,6 @@
 //! What a merge will store. Runs are deterministic, so the put is simply played on a copy.
 
-use dynamo_analysis::inspect::history::{History, Version};
+use dynamo_analysis::inspect::history::{Version, VersionHistory};
 use dynamo_analysis::replicas::Notation;
 use dynamo_core::{ClientId, Key, RequestId, Value};
 use dynamo_session::session::{Action, Session};
@@ -63,9 +63,9 @@ impl Outlook {
 }
 
 /// The history from the oldest of these puts on.
-fn since(trace: &Trace, view: &View, key: &Key, puts: &[RequestId]) -> History {
+fn since(trace: &Trace, view: &View, key: &Key, puts: &[RequestId]) -> VersionHistory {
     let all = view.minted.get(key).map_or(&[][..], |all| all);
-    History::of(trace, view, key, all.iter().skip_while(|it| !puts.contains(it)).count())
+    VersionHistory::of(trace, view, key, all.iter().skip_while(|it| !puts.contains(it)).count())
 }
 
 #[cfg(test)]

@@ -2,7 +2,7 @@
 
 use dynamo_core::Key;
 use dynamo_session::commands::merkle::{Experiment, MerkleStep, too_many_tokens};
-use dynamo_session::session::{Action, Input};
+use dynamo_session::session::{Action, UserInput};
 use dynamo_session::shown::Shown;
 
 use super::Place;
@@ -24,7 +24,7 @@ pub(crate) fn steps(shown: &Shown, key: &Key, dispatch: &Dispatch, place: Place)
     };
     let node = experiment.target.as_ref().map_or("one".into(), |pair| shown.view.name(pair.behind));
     let is_periodic = shown.view.settings.config.exchange_every.is_some();
-    let toggle = Action::InTurn(Input::Merkle(MerkleStep::Periodic));
+    let toggle = Action::InTurn(UserInput::Merkle(MerkleStep::Periodic));
     let mut first = vec![button("Add keys", MerkleStep::AddKeys)];
     if too_many_tokens(&shown.view).is_some() {
         // The bar has no room for both, and keys can wait until they make one tree.

@@ -3,8 +3,8 @@
 use std::rc::Rc;
 
 use dynamo_session::commands::forms::{self, SetupError};
-use dynamo_session::commands::premise::Premise;
 use dynamo_session::commands::settings::{PARTITIONING, Values, repartition};
+use dynamo_session::commands::what_if::WhatIf;
 use dynamo_sim::script::{SETTINGS, SettingSpec, half_width};
 use dynamo_sim::{Command, Setup};
 
@@ -59,9 +59,9 @@ impl Draft {
     }
 
     /// Every value that differs from the start of the run, or that the run has changed.
-    pub(crate) fn premise(&self) -> Premise {
+    pub(crate) fn premise(&self) -> WhatIf {
         let changed = SETTINGS.iter().filter(|spec| self.is_changed(spec.name));
-        Premise::new(changed.map(|spec| (spec.name, self.value(spec.name))).collect())
+        WhatIf::new(changed.map(|spec| (spec.name, self.value(spec.name))).collect())
     }
 
     /// The edits that put every field back to the value with which the cluster began.

@@ -1,6 +1,6 @@
 //! Warnings about what an author has typed, and others will not get.
 
-use dynamo_session::course::outline::{Question, Role};
+use dynamo_session::course::outline::{StepQuestion, StepRole};
 use dynamo_session::session::{Navigate, Session};
 use dynamo_session::storage::workspace::Workspace;
 
@@ -33,8 +33,8 @@ fn unapplied(number: usize, label: &str) -> String {
     )
 }
 
-fn dropped(question: &Question) -> String {
-    let kind = if question.role == Role::Exercise { "exercise" } else { "prediction" };
+fn dropped(question: &StepQuestion) -> String {
+    let kind = if question.role == StepRole::Exercise { "exercise" } else { "prediction" };
     let name = match question.prompt.as_str() {
         "" => format!("An unfinished {kind}"),
         prompt => format!("The {kind} “{prompt}”"),

@@ -6,7 +6,7 @@ use dynamo_analysis::request::latest_request;
 use dynamo_core::{ClientId, Key};
 use dynamo_session::commands::forms::{OperationErrors, OperationForm, Verb};
 use dynamo_session::selection::Mode;
-use dynamo_session::session::{Action, Input, Select, Session};
+use dynamo_session::session::{Action, Select, Session, UserInput};
 use dynamo_session::shown::Shown;
 use dynamo_session::trace::index::FIRST_WORKLOAD_KEY;
 use dynamo_session::trace::shared::SharedRun;
@@ -172,7 +172,7 @@ fn use_ask(draft: Draft, receivers: Receivers) -> Callback<Verb> {
         match draft.submit(verb, &session) {
             Submission::Send(request) => {
                 accept();
-                dispatch.dispatch(Action::InTurn(Input::Request(request)));
+                dispatch.dispatch(Action::InTurn(UserInput::Request(request)));
             }
             Submission::NeedsRead => {
                 accept();

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use dynamo_session::course::outline::Outline;
 use dynamo_session::course::study::Study;
-use dynamo_session::course::task::TaskKind;
+use dynamo_session::course::task::GradedKind;
 use dynamo_session::shown::exercise::lazy::LazyStudent;
 use dynamo_session::trace::shared::SharedRun;
 
@@ -36,7 +36,7 @@ pub(super) fn OfStep(OfStepProps { outline, run, index }: &OfStepProps) -> Html 
 
 /// The warnings about all exercises of a lesson file, each after the line of its heading.
 pub(crate) fn of_lesson(study: &Study) -> Html {
-    let exercises = study.tasks.iter().filter(|task| task.kind == TaskKind::Exercise);
+    let exercises = study.tasks.iter().filter(|task| task.kind == GradedKind::Exercise);
     let warnings = exercises.map(|task| {
         let step = task.number - 1;
         let place = format!("Line {}: ", study.lesson.steps[step].line);

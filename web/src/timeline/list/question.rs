@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use dynamo_session::course::outline::{Item, Outline, Role};
+use dynamo_session::course::outline::{Item, Outline, StepRole};
 use dynamo_session::trace::shared::SharedRun;
 use yew::prelude::*;
 
@@ -13,10 +13,10 @@ use super::loopholes::OfStep;
 use super::options::OptionFields;
 use crate::kit::fields::{Field, use_select};
 
-const ROLES: [(Role, &str); 3] = [
-    (Role::Watch, "Students watch"),
-    (Role::Predict, "Predict"),
-    (Role::Exercise, "Do it themselves"),
+const ROLES: [(StepRole, &str); 3] = [
+    (StepRole::Watch, "Students watch"),
+    (StepRole::Predict, "Predict"),
+    (StepRole::Exercise, "Do it themselves"),
 ];
 
 #[derive(PartialEq, Properties)]
@@ -83,7 +83,7 @@ pub(crate) fn QuestionForm(props: &QuestionFormProps) -> Html {
 
     let verdict = match (defect.or(outline.omission(index)), question.role) {
         (Some(why), _) => Some(("is-flawed", why.to_string())),
-        (None, Role::Exercise) => None,
+        (None, StepRole::Exercise) => None,
         (None, _) => outline
             .exercise_of(index)
             .map(|it| ("", format!("Students do this themselves, as part of step {}.", it + 1))),
@@ -95,8 +95,8 @@ pub(crate) fn QuestionForm(props: &QuestionFormProps) -> Html {
     };
     let mut parts = Vec::new();
     match question.role {
-        Role::Watch => {}
-        Role::Predict => {
+        StepRole::Watch => {}
+        StepRole::Predict => {
             parts.push(text(
                 "prompt",
                 "Question",
@@ -113,7 +113,7 @@ pub(crate) fn QuestionForm(props: &QuestionFormProps) -> Html {
             };
             parts.push(options.html());
         }
-        Role::Exercise => {
+        StepRole::Exercise => {
             parts.push(text(
                 "prompt",
                 "Task",
@@ -137,9 +137,10 @@ pub(crate) fn QuestionForm(props: &QuestionFormProps) -> Html {
             parts.push(text("hint", "Tip", &question.hint, "Optional", |it| &mut it.question.hint));
         }
     }
-    let label = if question.role == Role::Watch { "Caption" } else { "Caption after the answer" };
+    let label =
+        if question.role == StepRole::Watch { "Caption" } else { "Caption after the answer" };
     parts.push(text("caption", label, &item.caption, automatic, |it| &mut it.caption));
-    parts.extend((question.role != Role::Exercise).then_some(status));
+    parts.extend((question.role != StepRole::Exercise).then_some(status));
 
     let roles = ROLES.map(|(role, name)| {
         let assign = on(fields, Rc::new(move |it, run, _| it.assign(index, role, run)));
@@ -150,7 +151,7 @@ pub(crate) fn QuestionForm(props: &QuestionFormProps) -> Html {
     html! {
         <div class="step-form">
             <div class="segments" role="radiogroup" aria-label="What students do">{ for roles }</div>
-            if question.role == Role::Predict {
+            if question.role == StepRole::Predict {
                 <p class="step-verdict">{ "Predictions earn no points. For a point, add a graded question after the last step." }</p>
             }
             <>{ for parts }</>

@@ -4,7 +4,7 @@ use crate::kit::fields::{Field, on_submit, on_type};
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::state::store::use_dispatch;
-use dynamo_session::session::{Action, Input, Select};
+use dynamo_session::session::{Action, Select, UserInput};
 use dynamo_sim::Command;
 use dynamo_sim::script::{Workload, half_width};
 
@@ -48,8 +48,9 @@ pub(crate) fn Form(FormProps { next, running }: &FormProps) -> Html {
                 // Traffic with an end would be added to the running traffic, and not replace it.
                 let has_end = matches!(&command, Command::Workload(it) if !it.is_unlimited());
                 if has_end && dispatch.session().is_live() {
-                    dispatch
-                        .dispatch(Action::Now(Input::Verbatim(Command::Workload(Workload::off()))));
+                    dispatch.dispatch(Action::Now(UserInput::Verbatim(Command::Workload(
+                        Workload::off(),
+                    ))));
                 }
                 dispatch.dispatch(Action::in_turn(command));
                 // There the percentiles appear.

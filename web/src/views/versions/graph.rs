@@ -1,6 +1,6 @@
 //! The causal graph as chips with their clocks, and where a clock misrepresents history.
 
-use dynamo_analysis::inspect::history::{Birth, History, Version};
+use dynamo_analysis::inspect::history::{Birth, Version, VersionHistory};
 use dynamo_analysis::letters::{hue, is_own_label};
 use dynamo_analysis::replicas::{Notation, merged};
 use dynamo_check::audit::Discard;
@@ -28,7 +28,7 @@ pub(crate) type Selection<'a> = (&'a [RequestId], &'a Callback<RequestId>);
 pub(crate) struct Graph<'a> {
     trace: &'a Trace,
     pub view: &'a View,
-    pub history: History,
+    pub history: VersionHistory,
     pub notation: Notation<'a>,
     pub seen: Seen,
     /// Whether a version has the context of its put in place of its clock.
@@ -45,7 +45,7 @@ impl<'a> Graph<'a> {
         trace: &'a Trace,
         view: &'a View,
         key: &Key,
-        mut history: History,
+        mut history: VersionHistory,
         notation: Notation<'a>,
     ) -> Self {
         let (seen, mut by_timestamp) = (Seen::of(view, &history), Vec::new());

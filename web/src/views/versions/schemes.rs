@@ -1,6 +1,6 @@
 //! The same script under two versioning schemes: what each stores, and what a get returns.
 
-use dynamo_analysis::inspect::history::History;
+use dynamo_analysis::inspect::history::VersionHistory;
 use dynamo_analysis::replicas::Notation;
 use dynamo_check::audit::Discard;
 use dynamo_core::{Key, Versioning};
@@ -99,9 +99,9 @@ pub(crate) fn Schemes(SchemesProps { shown, other }: &SchemesProps) -> Html {
 }
 
 fn card(title: &str, trace: &Trace, view: &View, key: &Key, discards: &[Discard]) -> Html {
-    let recent = History::of(trace, view, key, MOST).versions;
+    let recent = VersionHistory::of(trace, view, key, MOST).versions;
     let replaced = recent.iter().take_while(|it| it.holders.is_empty()).count();
-    let history = History::of(trace, view, key, (recent.len() - replaced).max(2));
+    let history = VersionHistory::of(trace, view, key, (recent.len() - replaced).max(2));
     // The point is to see each scheme's own notation, so dots are never written as plain clocks.
     let graph = Graph::new(trace, view, key, history, Notation::stored(view, key));
     html! {

@@ -1,7 +1,7 @@
 //! What the client of each version had seen. Only this is descent: a timestamp or a plain vector
 //! clock can order two versions whose clients knew nothing of each other.
 
-use dynamo_analysis::inspect::history::{History, Version};
+use dynamo_analysis::inspect::history::{Version, VersionHistory};
 use dynamo_sim::View;
 use dynamo_sim::trace::Access;
 use itertools::Itertools;
@@ -14,7 +14,7 @@ pub(crate) struct Seen {
 }
 
 impl Seen {
-    pub(crate) fn of(view: &View, history: &History) -> Self {
+    pub(crate) fn of(view: &View, history: &VersionHistory) -> Self {
         let puts: Vec<_> =
             history.versions.iter().sorted_by_key(|it| it.number).map(|it| it.put).collect();
         let mut rows: Vec<Vec<bool>> = Vec::new();

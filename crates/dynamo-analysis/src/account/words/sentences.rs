@@ -4,7 +4,7 @@ use dynamo_core::Strictness;
 use dynamo_sim::trace::{Access, Loss};
 
 use super::Words;
-use crate::account::{Claim, Discount, Forwarding, Halt, Obstacle, RingCount, Skip};
+use crate::account::{Claim, Discount, Forwarding, Halt, MessageObstacle, RingCount, Skip};
 
 impl Words<'_> {
     /// A claim in full.
@@ -51,24 +51,24 @@ impl Words<'_> {
                 let is_one_way = self.is_one_way(*from, *to);
                 let (what, from, to) = (self.message(*kind), self.name(*from), self.name(*to));
                 let fate = match why {
-                    Obstacle::Lost(Loss::ReceiverDown) | Obstacle::Down => {
+                    MessageObstacle::Lost(Loss::ReceiverDown) | MessageObstacle::Down => {
                         format!("did not arrive: {to} was down")
                     }
-                    Obstacle::Lost(Loss::Cut) | Obstacle::Cut if is_one_way => {
+                    MessageObstacle::Lost(Loss::Cut) | MessageObstacle::Cut if is_one_way => {
                         "was blocked by a one-way link".into()
                     }
-                    Obstacle::Lost(Loss::Cut) | Obstacle::Cut => {
+                    MessageObstacle::Lost(Loss::Cut) | MessageObstacle::Cut => {
                         "was blocked by a partition".into()
                     }
-                    Obstacle::Lost(Loss::Dropped | Loss::Taken) => "was dropped".into(),
-                    Obstacle::Lost(Loss::Corrupt) => "was corrupted and discarded".into(),
-                    Obstacle::Lost(Loss::Overflow) => {
+                    MessageObstacle::Lost(Loss::Dropped | Loss::Taken) => "was dropped".into(),
+                    MessageObstacle::Lost(Loss::Corrupt) => "was corrupted and discarded".into(),
+                    MessageObstacle::Lost(Loss::Overflow) => {
                         "was dropped, because the link was full".into()
                     }
-                    Obstacle::Held => "was held".into(),
-                    Obstacle::Stalled => "waited on a held link".into(),
-                    Obstacle::Paused => format!("had to wait: {to} was paused"),
-                    Obstacle::Fetching { awaited, change } => {
+                    MessageObstacle::Held => "was held".into(),
+                    MessageObstacle::Stalled => "waited on a held link".into(),
+                    MessageObstacle::Paused => format!("had to wait: {to} was paused"),
+                    MessageObstacle::Fetching { awaited, change } => {
                         let rule = if change.is_some() {
                             ", and during a change it needs every member’s reply"
                         } else {
@@ -79,11 +79,11 @@ impl Words<'_> {
                             self.fetching(&to, awaited, change.as_ref())
                         )
                     }
-                    Obstacle::Fenced(node) => {
+                    MessageObstacle::Fenced(node) => {
                         format!("was ignored: {} was fenced as a former member", self.name(*node))
                     }
-                    Obstacle::Late { slow: None } => "was still in flight".into(),
-                    Obstacle::Late { slow: Some(node) } => {
+                    MessageObstacle::Late { slow: None } => "was still in flight".into(),
+                    MessageObstacle::Late { slow: Some(node) } => {
                         format!("was still in flight: {} was slow", self.name(*node))
                     }
                 };

@@ -40,14 +40,14 @@ impl Handoff {
             };
         }
         let node = match step.record.event {
-            TraceEvent::Noted { node, fact: Fact::HintOffered { .. } } => {
+            TraceEvent::Noted { node, fact: Fact::HintSent { .. } } => {
                 return insert_all(&mut self.offered, [(node, now)]);
             }
-            TraceEvent::Noted { node, fact: Fact::BackgroundSlows { .. } } => {
+            TraceEvent::Noted { node, fact: Fact::BackgroundThrottled { .. } } => {
                 self.throttled.entry(node).or_default();
                 return;
             }
-            TraceEvent::Noted { node, fact: Fact::HintForgotten { .. } } => {
+            TraceEvent::Noted { node, fact: Fact::HintDeleted { .. } } => {
                 // A node that starts with few slices reports no slowdown.
                 let has_few =
                     cluster.setup().config.background_slices < Config::default().background_slices;

@@ -220,23 +220,23 @@ impl Availability {
 
     fn noted(&mut self, id: EventId, now: Time, by: Endpoint, fact: &Fact, known: &Known) {
         match *fact {
-            Fact::SeemsDown { node, .. }
+            Fact::Suspected { node, .. }
                 if let Some(why) = Evidence::suspicion(by, node, known) =>
             {
                 self.hinder_all(id, [by, node.into()], Setback::LateSuspicion(why));
             }
-            Fact::LearnsRing { epoch, .. } if let Endpoint::Client(client) = by => {
+            Fact::RingReceived { epoch, .. } if let Endpoint::Client(client) = by => {
                 self.epochs.insert(client, epoch);
             }
             // After a forward or a retry, the client only learns that the outcome is unknown.
-            Fact::Refuses { request, why: Refusal::BadContext(_) } => {
+            Fact::RequestRejected { request, why: Refusal::BadContext(_) } => {
                 self.open.remove(&request);
             }
             Fact::Coordinates { request, .. }
-            | Fact::Refuses { request, .. }
-            | Fact::HandsOn { request, .. }
-            | Fact::Chooses { request, .. }
-            | Fact::Drives { request, .. } => self.plans(id, now, by, request, known),
+            | Fact::RequestRejected { request, .. }
+            | Fact::Forwarded { request, .. }
+            | Fact::CoordinatorChosen { request, .. }
+            | Fact::ClientRouted { request, .. } => self.plans(id, now, by, request, known),
             _ => {}
         }
     }

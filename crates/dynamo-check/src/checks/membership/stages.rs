@@ -53,7 +53,7 @@ impl Stages {
                 });
                 (unaware?, "a change was agreed before this member had stored it")
             }
-            TraceEvent::Noted { node, fact: Fact::RangesGiven { .. } } => {
+            TraceEvent::Noted { node, fact: Fact::RangesTransferred { .. } } => {
                 // A key that the old owner has lost meanwhile need not be sent again.
                 let is_kept =
                     |key| known.losses.removed(key, EventId(0)).all(|it| it.0.place.0 != *node);

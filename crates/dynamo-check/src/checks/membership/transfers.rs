@@ -22,7 +22,8 @@ pub(super) struct Transfers {
 impl Transfers {
     pub(super) fn see(&mut self, step: &mut Step) -> Option<()> {
         let (known, memberships) = (step.known, &step.known.cluster.memberships);
-        if let TraceEvent::Noted { node, fact: Fact::RangesGiven { .. } } = step.record.event {
+        if let TraceEvent::Noted { node, fact: Fact::RangesTransferred { .. } } = step.record.event
+        {
             let own = memberships.shared(node);
             if !self.done.contains(&own.agreed()?.stamp) {
                 self.finished.push((node, own.clone()));

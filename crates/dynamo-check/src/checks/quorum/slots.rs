@@ -39,10 +39,10 @@ pub(super) fn see(step: &mut Step) {
     }
     let Some((by, fact)) = noted(&step.record.event) else { return };
     let (Fact::Coordinates { request, .. }
-    | Fact::StandsIn { request, .. }
+    | Fact::FallbackChosen { request, .. }
     | Fact::QuorumMet { request, .. }
     | Fact::QuorumMissed { request, .. }
-    | Fact::NothingThere { request, .. }) = *fact
+    | Fact::NotFound { request, .. }) = *fact
     else {
         return;
     };

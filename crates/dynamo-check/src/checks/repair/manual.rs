@@ -10,7 +10,7 @@ use crate::check::Named;
 use crate::check::property::Step;
 use crate::detail::Detail;
 use crate::known::Known;
-use crate::oracle::Cause;
+use crate::oracle::StoreCause;
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct ManualRepairs {
@@ -34,7 +34,7 @@ impl ManualRepairs {
         if known.new_membership.is_some() {
             self.running.clear();
         }
-        for change in known.changes.iter().filter(|it| it.cause != Cause::Write) {
+        for change in known.changes.iter().filter(|it| it.cause != StoreCause::Write) {
             self.running.iter_mut().for_each(|(_, keys)| drop(keys.remove(&change.key)));
         }
         if let TraceEvent::NodeCrashed { node } = &step.record.event
@@ -44,7 +44,7 @@ impl ManualRepairs {
         }
         let TraceEvent::Noted { node, fact } = &step.record.event else { return };
         match fact {
-            Fact::RepairBegun { .. } => self.begin(*node, known),
+            Fact::RepairStarted { .. } => self.begin(*node, known),
             Fact::RepairEnded { failed, .. } => {
                 let due = self.running.remove(node).filter(|_| failed.is_none());
                 let has_dots = known.cluster.setup().config.versions == Versioning::Dotted;
@@ -107,7 +107,7 @@ impl ManualRepairs {
             let owners = membership.owners(key);
             // The tree of a peer does not show a bad sector until it is repaired.
             let is_rotten = known.losses.removed(key, EventId(0)).any(|(it, ..)| {
-                it.cause == Cause::Fault(DiskFault::Rotten)
+                it.cause == StoreCause::Fault(DiskFault::Rotten)
                     && known.oracle.at(key, &it.place).is_none()
             });
             if owners.contains(&node) && !is_rotten {

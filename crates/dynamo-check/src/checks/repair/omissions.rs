@@ -39,8 +39,8 @@ impl Omissions {
             |(get, by): Reading| known.requests.round(get, by).map_or(0, |it| it.responses.len());
         if let Some((by, fact)) = noted(&step.record.event)
             && let Fact::QuorumMet { request, .. }
-            | Fact::NothingThere { request, .. }
-            | Fact::OutOfReach { request, .. } = fact
+            | Fact::NotFound { request, .. }
+            | Fact::QuorumUnreachable { request, .. } = fact
             && config.read_repair
             && known.oracle.key_of_get(*request).is_some()
         {

@@ -7,7 +7,7 @@ use dynamo_sim::{Finding, Time, TraceEvent};
 
 use crate::causes::{deleted_at, tombstone_life};
 use crate::check::property::Step;
-use crate::oracle::Cause;
+use crate::oracle::StoreCause;
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Collection {
@@ -37,7 +37,7 @@ impl Collection {
             let is_young = |put: &&RequestId| {
                 deleted_at(**put, known).is_some_and(|it| now.since(it) < tombstone_life(known))
             };
-            if change.cause == Cause::Erasure
+            if change.cause == StoreCause::Erasure
                 && let Some(delete) = change.offered.iter().find(is_young)
                 && !known.faults.has_skew()
             {

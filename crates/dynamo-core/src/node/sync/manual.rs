@@ -44,7 +44,7 @@ impl Node {
         }
         effects.work += primaries.work;
         peers.remove(&me);
-        effects.note(Fact::RepairBegun { peers: peers.len() as u32 });
+        effects.note(Fact::RepairStarted { peers: peers.len() as u32 });
         let peers = peers.iter().chain(peers.iter()).rev().copied().collect();
         self.sync.manual = Some(Manual { peers, keys: 0, failed: None, queued });
         self.sync.running = None;

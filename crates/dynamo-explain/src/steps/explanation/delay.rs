@@ -3,7 +3,7 @@
 //! The critical path says what it waited for. Its account says why the faster nodes were missing.
 
 use dynamo_analysis::account::{Account, Cause, Claim, Detour, Fault, Statement};
-use dynamo_analysis::inspect::cost::{Awaited, Wait, waits};
+use dynamo_analysis::inspect::cost::{Awaited, WaitingPeriod, waits};
 use dynamo_core::{Duration, Endpoint, NodeId, Timer};
 use dynamo_sim::trace::Trace;
 use dynamo_sim::{View, english};
@@ -151,13 +151,13 @@ fn replicas_among(awaited: &[(NodeId, Fault)], account: &Account) -> Vec<NodeId>
 }
 
 /// Whether a coordinator has waited until it gave up on a replica.
-fn has_waited_for_silence(path: &[Wait]) -> bool {
+fn has_waited_for_silence(path: &[WaitingPeriod]) -> bool {
     path.iter()
         .any(|wait| matches!(wait.what, Awaited::Timer(_, Timer::Silence(_) | Timer::Deadline(_))))
 }
 
 /// The faults that have prolonged one wait.
-fn hindrances(trace: &Trace, view: &View, wait: &Wait) -> Vec<Statement> {
+fn hindrances(trace: &Trace, view: &View, wait: &WaitingPeriod) -> Vec<Statement> {
     let of = |end: Endpoint| match end {
         Endpoint::Node(node) => Account::hindrance(trace, view, node, (wait.from, wait.until)),
         Endpoint::Client(_) => None,

@@ -7,7 +7,7 @@ use dynamo_sim::{Moment, TraceEvent};
 
 use super::{Passage, Passages, Plot};
 use crate::steps::naming::Naming;
-use crate::steps::subject::Kind;
+use crate::steps::subject::StepKind;
 use crate::steps::timeline::{At, Timeline};
 
 pub(super) const WRITING: &str = "Both write. Neither context has the other’s write.";
@@ -91,7 +91,7 @@ pub(super) fn see(passages: &mut Passages, line: &Timeline, at: &At<'_>) -> Opti
                 && requests.iter().all(|put| versions.dot_of(*put).is_some()) =>
         {
             // Siblings that a later repair brings together are a story of their own.
-            line.steps.last().filter(|step| step.kind == Kind::Request)?;
+            line.steps.last().filter(|step| step.kind == StepKind::Request)?;
             let (record, written) = pair.written?;
             pair.passage = Some(record);
             passages.add(Passage {

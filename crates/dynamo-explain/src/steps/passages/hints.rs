@@ -1,6 +1,6 @@
 //! A hint waits until its holder scans its hints, or probes the owner that it suspects.
 
-use dynamo_analysis::wait::Wait;
+use dynamo_analysis::wait::TimerWait;
 use dynamo_core::{Endpoint, Timer};
 use dynamo_sim::{Command, Moment, TraceEvent, View};
 
@@ -37,14 +37,14 @@ pub(super) fn see(passages: &mut Passages, line: &Timeline, at: &At<'_>) -> Opti
     };
     let start = if recovery.is_some() { before.end } else { behind(before.end.time.max(started)) };
     let key = message.key()?.clone();
-    let wait = Wait { node, peers: Vec::from([owner]), key, timer, start: start.time, due };
+    let wait = TimerWait { node, peers: Vec::from([owner]), key, timer, start: start.time, due };
     passages.add_wait(&wait);
     let end = Moment::at(at.trace.get(sent)?.moment.time);
     passages.add(Passage { record, start, end, plot: Plot::HintWaits { wait, recovery } });
     Some(())
 }
 
-pub(super) fn waiting(view: &View, wait: &Wait, recovery: Option<&Recovery>) -> String {
+pub(super) fn waiting(view: &View, wait: &TimerWait, recovery: Option<&Recovery>) -> String {
     let names = Names::of(view);
     let news = match recovery {
         Some(Recovery::Restart(all)) if all.len() > 1 => {

@@ -1,7 +1,7 @@
 //! A node waits for a response, its timer expires, and it turns to another node or gives up.
 
 use dynamo_analysis::account::Account;
-use dynamo_analysis::wait::Wait;
+use dynamo_analysis::wait::TimerWait;
 use dynamo_core::{Endpoint, Fact, NodeId, RequestId, Strictness, Timer};
 use dynamo_sim::trace::{Access, Ended, EventId, Trace};
 use dynamo_sim::{Moment, Time, TraceEvent, View, hold};
@@ -10,7 +10,7 @@ use super::{Passage, Passages, Plot, armed, behind, causes};
 use crate::phrases::Names;
 use crate::steps::naming::Naming;
 use crate::steps::narrator::{nodes, noted, written};
-use crate::steps::subject::Kind;
+use crate::steps::subject::StepKind;
 use crate::steps::timeline::{At, Timeline};
 
 /// What a request did while a timer ran.
@@ -41,8 +41,8 @@ pub(super) fn see(passages: &mut Passages, line: &Timeline, at: &At<'_>) -> Opti
     if !matches!(timer, Timer::Silence(_) | Timer::Handover(_) | Timer::Deadline(_)) {
         return None;
     }
-    let step =
-        &line.steps[line.find(&|step| step.kind == Kind::Request && step.requests == [request])?];
+    let step = &line.steps
+        [line.find(&|step| step.kind == StepKind::Request && step.requests == [request])?];
     let (started, start) = armed(at.trace, fired)?;
     let Silence { peers, since } = silence(at.trace, step.id, fired, node, request);
     if peers.is_empty() {
@@ -60,7 +60,8 @@ pub(super) fn see(passages: &mut Passages, line: &Timeline, at: &At<'_>) -> Opti
     // The last third is always drawn, so that the dial visibly runs down.
     let last_third = Time(due.0 - due.since(start).as_micros() / 3);
     let key = step.key.clone()?;
-    let wait = Wait { node, peers, key, timer, start: idle.time.clamp(start, last_third), due };
+    let wait =
+        TimerWait { node, peers, key, timer, start: idle.time.clamp(start, last_third), due };
     passages.add_wait(&wait);
 
     // The result of a get stays on screen, and so do the parts of a conflict.
@@ -102,7 +103,7 @@ fn silence(trace: &Trace, from: EventId, to: EventId, node: NodeId, request: Req
             // Nor for a node that it has replaced.
             TraceEvent::Noted {
                 node: by,
-                fact: Fact::StandsIn { request: of, .. } | Fact::HandsOn { request: of, .. },
+                fact: Fact::FallbackChosen { request: of, .. } | Fact::Forwarded { request: of, .. },
             } if by == node && of == request => {
                 let is_replaced = |peer: &NodeId| is_suspected_by_cause(trace, id, *peer);
                 silence.peers.retain(|peer| !is_replaced(peer));
@@ -136,7 +137,7 @@ fn silence(trace: &Trace, from: EventId, to: EventId, node: NodeId, request: Req
 fn is_suspected_by_cause(trace: &Trace, decision: EventId, peer: NodeId) -> bool {
     let input = causes(trace, decision).find(|(_, cause)| noted(cause).is_none());
     let mut facts = facts(trace, input.map_or(decision, |(id, _)| id), decision);
-    facts.any(|fact| matches!(fact, Fact::SeemsDown { node, .. } if *node == peer))
+    facts.any(|fact| matches!(fact, Fact::Suspected { node, .. } if *node == peer))
 }
 
 fn facts(trace: &Trace, from: EventId, to: EventId) -> impl Iterator<Item = &Fact> {
@@ -144,22 +145,24 @@ fn facts(trace: &Trace, from: EventId, to: EventId) -> impl Iterator<Item = &Fac
 }
 
 /// What the node has decided since its timer fired. Forwarding has a cue instead.
-fn consequence(at: &At<'_>, fired: EventId, wait: Wait, request: RequestId) -> Option<Plot> {
+fn consequence(at: &At<'_>, fired: EventId, wait: TimerWait, request: RequestId) -> Option<Plot> {
     let mut fallbacks = Vec::new();
     for fact in facts(at.trace, fired, at.id) {
         match fact {
-            Fact::StandsIn { fallback, .. } if *fallback != wait.node => fallbacks.push(*fallback),
-            Fact::QuorumMissed { .. } | Fact::OutOfReach { .. } => {
+            Fact::FallbackChosen { fallback, .. } if *fallback != wait.node => {
+                fallbacks.push(*fallback)
+            }
+            Fact::QuorumMissed { .. } | Fact::QuorumUnreachable { .. } => {
                 return Some(Plot::GivesUp { wait, request });
             }
-            Fact::HandsOn { .. } | Fact::Coordinates { .. } => return None,
+            Fact::Forwarded { .. } | Fact::Coordinates { .. } => return None,
             _ => {}
         }
     }
     (!fallbacks.is_empty()).then_some(Plot::Fallback { wait, request, fallbacks })
 }
 
-pub(super) fn waiting(view: &View, wait: &Wait, succeeded: Option<RequestId>) -> String {
+pub(super) fn waiting(view: &View, wait: &TimerWait, succeeded: Option<RequestId>) -> String {
     let (node, peers) = (view.name(wait.node), nodes(Names::of(view), &wait.peers));
     let verb = match succeeded.and_then(|put| view.requests.get(&put)) {
         None => return format!("{node} waits for {peers}."),
@@ -172,7 +175,7 @@ pub(super) fn waiting(view: &View, wait: &Wait, succeeded: Option<RequestId>) ->
 pub(super) fn fallback(
     trace: &Trace,
     naming: Naming<'_>,
-    wait: &Wait,
+    wait: &TimerWait,
     request: RequestId,
     to: &[NodeId],
 ) -> Option<String> {
@@ -192,7 +195,7 @@ pub(super) fn fallback(
     })
 }
 
-pub(super) fn giving_up(view: &View, wait: &Wait, request: RequestId) -> Option<String> {
+pub(super) fn giving_up(view: &View, wait: &TimerWait, request: RequestId) -> Option<String> {
     let primaries = view.primaries(&wait.key);
     let mut others = view.ring.members().iter().filter(|member| !primaries.contains(&member.node));
     let has_fallback = others.any(|member| {

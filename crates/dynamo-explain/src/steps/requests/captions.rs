@@ -12,9 +12,9 @@ use crate::phrases::{Names, ended_after, key_words, listed};
 use crate::steps::naming::{self, Style, Version};
 use crate::steps::narrator::{MOST_READ, Narrator, few, quoted, written};
 use crate::steps::outcome::Report;
-use crate::steps::{Kind, Step, Subject, handoff};
+use crate::steps::{RunStep, StepKind, StepSubject, handoff};
 
-fn batch<'a>(it: &Narrator<'a>) -> Option<&'a Step> {
+fn batch<'a>(it: &Narrator<'a>) -> Option<&'a RunStep> {
     it.step.filter(|step| step.requests.len() > 1)
 }
 
@@ -141,7 +141,7 @@ fn report<'a>(narrator: &Narrator<'a>, request: RequestId) -> Option<Report<'a>>
 
 /// A late write to a fallback has the last caption of its put, which must still name a conflict.
 pub(crate) fn with_conflict(narrator: &Narrator<'_>, text: String) -> String {
-    let is_last = |step: &&Step| step.kind == Kind::Hint && step.record == narrator.id;
+    let is_last = |step: &&RunStep| step.kind == StepKind::Hint && step.record == narrator.id;
     let Some(step) = narrator.step.filter(is_last) else { return text };
     let event = narrator.trace.get(narrator.id).map(|record| &record.event);
     match (step.requests.last().and_then(|put| report(narrator, *put)?.conflict()), event) {
@@ -155,7 +155,7 @@ pub(crate) fn with_conflict(narrator: &Narrator<'_>, text: String) -> String {
 
 /// The last write to a fallback is lost.
 pub(crate) fn lost_hint(it: &Narrator<'_>) -> Option<String> {
-    let put = it.step.filter(|step| step.subject == Subject::Fallback)?.requests.last()?;
+    let put = it.step.filter(|step| step.subject == StepSubject::Fallback)?.requests.last()?;
     let (view, account) = (it.view?, Account::of(it.trace, it.view?, *put)?);
     if let Some(unhinted) = account.unhinted(it.trace, view) {
         return account.words(view).unhinted(&unhinted);

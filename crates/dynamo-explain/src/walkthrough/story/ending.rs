@@ -12,14 +12,14 @@ use dynamo_sim::{Moment, english};
 
 use super::{Author, sentence};
 use crate::steps::naming::{Naming, Style};
-use crate::walkthrough::{Line, Step, sources};
+use crate::walkthrough::{WhyLine, WhyStep, sources};
 
 /// The list of events has the rest.
 const MOST_NOTES: usize = 2;
 
 impl Author<'_> {
     /// `faults` are those of its very moment. Its picture does not come before `earliest`.
-    pub(super) fn ending(&self, faults: &[EventId], earliest: Moment) -> Step {
+    pub(super) fn ending(&self, faults: &[EventId], earliest: Moment) -> WhyStep {
         let lost = self.flag.filter(|flag| flag.anomaly == Anomaly::LostWrite);
         let mut step = match (self.question, lost) {
             (Question::Replica { node, .. }, _) => self.replica(*node),
@@ -42,13 +42,13 @@ impl Author<'_> {
         step
     }
 
-    fn at_result(&self, title: String, record: Option<EventId>) -> Step {
-        let mut step = Step { record, ..self.step(title, EventId(0)) };
+    fn at_result(&self, title: String, record: Option<EventId>) -> WhyStep {
+        let mut step = WhyStep { record, ..self.step(title, EventId(0)) };
         step.picture.moment = Some(self.view.moment);
         step
     }
 
-    fn replica(&self, node: NodeId) -> Step {
+    fn replica(&self, node: NodeId) -> WhyStep {
         let mut step = self.at_result(format!("What {} stores", self.view.name(node)), None);
         match &self.held(self.view, node)[..] {
             [] => step.say("No version of the key", &[]),
@@ -58,7 +58,7 @@ impl Author<'_> {
     }
 
     /// The get that had found what the one in question misses.
-    pub(super) fn earlier_get(&self, get: RequestId, result: EventId) -> Option<Step> {
+    pub(super) fn earlier_get(&self, get: RequestId, result: EventId) -> Option<WhyStep> {
         let account = Account::of(self.run.trace(), self.view, get)?;
         let name = self.name(self.flag?.write);
         let mut step = self.step(format!("{} reads {name}", get.client), result);
@@ -71,7 +71,7 @@ impl Author<'_> {
     }
 
     /// The get in question, unless that is another event.
-    fn read(&self, result: EventId, earliest: Moment) -> Option<Step> {
+    fn read(&self, result: EventId, earliest: Moment) -> Option<WhyStep> {
         let (get, _) = sources::result(self.run, self.question)?;
         let account = Account::of(self.run.trace(), self.view, get).filter(Account::is_get)?;
         let attempt = account.success()?;
@@ -101,7 +101,7 @@ impl Author<'_> {
     }
 
     /// A line for each different reply that came in time, with its nodes.
-    fn replies(&self, attempt: &Attempt) -> Vec<Line> {
+    fn replies(&self, attempt: &Attempt) -> Vec<WhyLine> {
         let responders = attempt.responders();
         let mut lines = Vec::new();
         for (index, first) in responders.iter().enumerate() {
@@ -109,20 +109,20 @@ impl Author<'_> {
             if responders[..index].iter().any(|earlier| agrees(&earlier)) {
                 continue;
             }
-            let mut nodes = Line::default();
+            let mut nodes = WhyLine::default();
             for Contact { replica, .. } in responders.iter().filter(agrees) {
                 nodes.push(self.node(replica.node, replica.hint(), ""));
             }
             lines.push(match &first.returned[..] {
-                [] => Line::of("No version from {}", &[nodes]),
-                puts => Line::of("{} from {}", &[self.clocks(puts), nodes]),
+                [] => WhyLine::of("No version from {}", &[nodes]),
+                puts => WhyLine::of("{} from {}", &[self.clocks(puts), nodes]),
             });
         }
         lines
     }
 
     /// Says why the replies gave a wrong result, and outlines the put's quorum if that matters.
-    fn judge(&self, step: &mut Step, flag: &Flag, attempt: &Attempt) {
+    fn judge(&self, step: &mut WhyStep, flag: &Flag, attempt: &Attempt) {
         let missed = self.name(flag.write);
         if flag.anomaly == Anomaly::WentBack {
             let caption = format!("This get misses {missed}, which an earlier one returned.");

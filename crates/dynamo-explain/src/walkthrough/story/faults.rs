@@ -9,14 +9,14 @@ use dynamo_sim::{Command, TraceEvent, View, english};
 
 use super::plot::{Event, Kind};
 use super::{Author, holders};
-use crate::steps::writes::{Fate, Write};
-use crate::walkthrough::{Line, Step};
+use crate::steps::writes::{EndedWrite, Fate};
+use crate::walkthrough::{WhyLine, WhyStep};
 
 /// The list of events has the rest.
 const MOST_LINES: usize = 3;
 
 impl Author<'_> {
-    pub(super) fn fault(&self, event: &Event) -> Option<Step> {
+    pub(super) fn fault(&self, event: &Event) -> Option<WhyStep> {
         let view = &self.run.view_at(self.moment(event.last()));
         let mut nodes = self.nodes_of(event);
         if event.kind == Kind::Restart {
@@ -29,7 +29,7 @@ impl Author<'_> {
             Kind::Crash => self.crash(event, &nodes, view),
             Kind::Restart => Vec::from_iter(self.contents(&nodes, view, ["has", "have"])),
             Kind::Heal => Vec::new(),
-            Kind::Handoff(put) => vec![Line::of("It deletes its {}", &[self.clocks(&[put])])],
+            Kind::Handoff(put) => vec![WhyLine::of("It deletes its {}", &[self.clocks(&[put])])],
             Kind::Collection { value, .. } => self.collection(value, view),
             Kind::Revival(value) => vec![self.transfers(event, value)],
             _ => {
@@ -91,7 +91,7 @@ impl Author<'_> {
         }
     }
 
-    fn crash(&self, event: &Event, nodes: &[NodeId], view: &View) -> Vec<Line> {
+    fn crash(&self, event: &Event, nodes: &[NodeId], view: &View) -> Vec<WhyLine> {
         let mut lines = Vec::from_iter(self.contents(nodes, view, ["keeps", "keep"]));
         let buffers = event.records.iter().filter_map(|id| match self.event(*id)? {
             TraceEvent::DiskChanged { node, .. } => Some(*node),
@@ -99,7 +99,9 @@ impl Author<'_> {
         });
         match &Vec::from_iter(buffers)[..] {
             [] => {}
-            nodes => lines.push(Line::text(&format!("{} had unflushed writes", self.names(nodes)))),
+            nodes => {
+                lines.push(WhyLine::text(&format!("{} had unflushed writes", self.names(nodes))))
+            }
         }
         if let (Some(flag), Some(chips)) = (self.flag, &self.chips) {
             let copies = holders(view, &flag.key, flag.write);
@@ -107,11 +109,11 @@ impl Author<'_> {
             let is_out_of_reach = |node: NodeId| !is_up(view, node) && self.names_crash_of(node);
             if !copies.is_empty() && copies.iter().all(|(node, _)| is_out_of_reach(*node)) {
                 let version = chips.versions(&[flag.write]);
-                lines.push(Line::of("Every copy of {} is out of reach", &[version]));
+                lines.push(WhyLine::of("Every copy of {} is out of reach", &[version]));
             }
         }
         if event.records.iter().any(|id| self.diagnosis.possible.contains(id)) {
-            lines.push(Line::text(
+            lines.push(WhyLine::text(
                 "This may be a cause. The run is too long for a replay to confirm it",
             ));
         }
@@ -120,7 +122,7 @@ impl Author<'_> {
 
     /// The replicas that had a missed write and were down, if no step tells their crash. A replay
     /// without it has the same result, but the reader will wonder why they did not reply.
-    pub(super) fn silent_holders(&self, flag: &Flag) -> Option<Line> {
+    pub(super) fn silent_holders(&self, flag: &Flag) -> Option<WhyLine> {
         let mut nodes = Vec::new();
         for (node, hint_owner) in holders(self.view, &flag.key, flag.write) {
             if hint_owner.is_none() && !is_up(self.view, node) && !self.names_crash_of(node) {
@@ -132,7 +134,7 @@ impl Author<'_> {
         }
         let was = english::form(nodes.len(), "was", "were");
         let version = self.name(flag.write);
-        Some(Line::text(&format!("{} also had {version}, but {was} down", self.names(&nodes))))
+        Some(WhyLine::text(&format!("{} also had {version}, but {was} down", self.names(&nodes))))
     }
 
     fn names_crash_of(&self, node: NodeId) -> bool {
@@ -148,7 +150,7 @@ impl Author<'_> {
     }
 
     /// What some nodes store of the key. `verbs` are for one node and for several.
-    fn contents(&self, nodes: &[NodeId], view: &View, verbs: [&str; 2]) -> Option<Line> {
+    fn contents(&self, nodes: &[NodeId], view: &View, verbs: [&str; 2]) -> Option<WhyLine> {
         let mut holders = nodes.to_vec();
         holders.retain(|node| !self.held(view, *node).is_empty());
         let subject = match holders.len() {
@@ -159,11 +161,11 @@ impl Author<'_> {
         };
         let verb = verbs[usize::from(holders.len() > 1)];
         let puts = Vec::from_iter(holders.iter().flat_map(|node| self.held(view, *node)));
-        Some(Line::of(&format!("{subject} {verb} {{}}"), &[self.clocks(&puts)]))
+        Some(WhyLine::of(&format!("{subject} {verb} {{}}"), &[self.clocks(&puts)]))
     }
 
-    fn collection(&self, value: RequestId, view: &View) -> Vec<Line> {
-        let mut nodes = Line::default();
+    fn collection(&self, value: RequestId, view: &View) -> Vec<WhyLine> {
+        let mut nodes = WhyLine::default();
         for (node, owner) in self.flag.iter().flat_map(|flag| holders(view, &flag.key, value)) {
             nodes.push(self.node(node, owner, if is_up(view, node) { "" } else { " down" }));
         }
@@ -171,11 +173,11 @@ impl Author<'_> {
             true => "Now nothing supersedes {}",
             false => "{} is still on {}",
         };
-        vec![Line::of(template, &[self.clocks(&[value]), nodes])]
+        vec![WhyLine::of(template, &[self.clocks(&[value]), nodes])]
     }
 
     /// If a record fills a disk: the first write that then failed to bring it the missed version.
-    fn refused_write(&self, id: EventId) -> Option<Line> {
+    fn refused_write(&self, id: EventId) -> Option<WhyLine> {
         let TraceEvent::CommandApplied { command, .. } = self.event(id)? else { return None };
         if command.started_fault() != Some(FaultKind::FullDisk) {
             return None;
@@ -183,15 +185,15 @@ impl Author<'_> {
         let node = command.faulty_node()?;
         let flag = self.flag?;
         let is_refused = |later: &EventId| {
-            Write::ended_by(self.run.trace(), *later).is_some_and(|write| {
+            EndedWrite::ended_by(self.run.trace(), *later).is_some_and(|write| {
                 let has_version = write.versions.dot_of(flag.write).is_some();
                 write.to == node && write.fate == Fate::DiskFull && has_version
             })
         };
         let refused = (id.0..flag.event.0).map(EventId).find(is_refused)?;
-        let mechanism = Line::text(self.mechanism(refused));
+        let mechanism = WhyLine::text(self.mechanism(refused));
         let parts = [mechanism, self.clocks(&[flag.write]), self.node(node, None, "")];
-        Some(Line::of("{} then cannot store {} on {}", &parts))
+        Some(WhyLine::of("{} then cannot store {} on {}", &parts))
     }
 
     /// What has sent the write that a record ends.
@@ -200,7 +202,7 @@ impl Author<'_> {
             let started = self.view.requests.get(request).map(|request| &request.started);
             started.is_some_and(|started| matches!(started.access, Access::Get { .. }))
         };
-        match Write::ended_by(self.run.trace(), record).map(|write| write.subject) {
+        match EndedWrite::ended_by(self.run.trace(), record).map(|write| write.subject) {
             Some(Subject::Request(request)) if is_get(&request) => "Read repair",
             Some(Subject::Task(task)) => match task.kind {
                 TaskKind::Repair { .. } => "Anti-entropy",
@@ -212,13 +214,14 @@ impl Author<'_> {
     }
 
     /// A version, and its way from node to node.
-    fn transfers(&self, event: &Event, value: RequestId) -> Line {
+    fn transfers(&self, event: &Event, value: RequestId) -> WhyLine {
         let mut line = self.clocks(&[value]);
-        let writes = event.records.iter().filter_map(|id| Write::ended_by(self.run.trace(), *id));
+        let writes =
+            event.records.iter().filter_map(|id| EndedWrite::ended_by(self.run.trace(), *id));
         for (index, write) in writes.enumerate() {
             let sender = match write.from {
                 Endpoint::Node(node) => self.node(node, None, ""),
-                client => Line::text(&client.to_string()),
+                client => WhyLine::text(&client.to_string()),
             };
             let template = if index == 0 { " {} → {}" } else { ", {} → {}" };
             line.add(template, &[sender, self.node(write.to, None, "")]);
@@ -227,10 +230,10 @@ impl Author<'_> {
     }
 }
 
-fn shortened(mut faults: Vec<Line>) -> Vec<Line> {
+fn shortened(mut faults: Vec<WhyLine>) -> Vec<WhyLine> {
     if faults.len() > MOST_LINES {
         let rest = faults.split_off(MOST_LINES - 1);
-        faults.push(Line::text(&format!("{} more faults follow", rest.len())));
+        faults.push(WhyLine::text(&format!("{} more faults follow", rest.len())));
     }
     faults
 }

@@ -12,7 +12,7 @@ use itertools::Itertools;
 
 use super::{Author, puts_in};
 use crate::steps::explanation::opening;
-use crate::steps::writes::{Fate, Write};
+use crate::steps::writes::{EndedWrite, Fate};
 use crate::walkthrough::line::left_by_crash;
 
 /// With at least this many steps before its result, a story leaves out the ends of its faults.
@@ -240,7 +240,7 @@ impl Author<'_> {
                 collectors.push(*node);
                 all.push((id, Kind::Collection { delete, value }));
             } else if collectors.contains(node)
-                && let Some(write) = Write::ended_by(trace, id)
+                && let Some(write) = EndedWrite::ended_by(trace, id)
                 && write.fate == Fate::Stored
                 && write.versions.dot_of(value).is_some()
                 // The read repair of the get itself is an effect of its result.

@@ -10,11 +10,11 @@ use dynamo_sim::trace::{Ended, EventId};
 use super::{Author, holders, puts_in};
 use crate::phrases::setback_predicate;
 use crate::steps::counted_fallbacks;
-use crate::walkthrough::{Line, Step, Writer};
+use crate::walkthrough::{WhyLine, WhyStep, Writer};
 
 impl Author<'_> {
     /// Its picture comes before `limit`, so the put may not have ended in it.
-    pub(super) fn put(&self, put: RequestId, birth: EventId, limit: Moment) -> Option<Step> {
+    pub(super) fn put(&self, put: RequestId, birth: EventId, limit: Moment) -> Option<WhyStep> {
         let account = &Account::of(self.run.trace(), self.view, put)?;
         let mut writer = Writer::new(self.run.trace(), self.view, self.audit, account);
         // The decisive attempt may have stored nothing, while an earlier one has.
@@ -62,32 +62,32 @@ impl Author<'_> {
     }
 
     /// The version with its clock, and the nodes that store it at a moment.
-    fn copies(&self, writer: &Writer<'_>, moment: Moment, quorum: &[Replica]) -> Line {
+    fn copies(&self, writer: &Writer<'_>, moment: Moment, quorum: &[Replica]) -> WhyLine {
         let started = &writer.account.started;
         let put = started.request;
-        let mut nodes = Line::default();
+        let mut nodes = WhyLine::default();
         for (node, owner) in holders(&self.run.view_at(moment), &started.key, put) {
             let has_counted = quorum.iter().any(|replica| replica.node == node);
             nodes.push(self.node(node, owner, if has_counted { " ✓" } else { "" }));
         }
         let version = writer.clocks(&[put]);
         match writer.birth(put) {
-            _ if !nodes.is_empty() => Line::of("{} on {}", &[version, nodes]),
+            _ if !nodes.is_empty() => WhyLine::of("{} on {}", &[version, nodes]),
             Some(birth) if birth.versions.overrules(put) => {
-                Line::of("{} loses to {}", &[version, writer.clocks(&puts_in(birth.versions))])
+                WhyLine::of("{} loses to {}", &[version, writer.clocks(&puts_in(birth.versions))])
             }
-            _ => Line::of("{} is on no disk", &[version]),
+            _ => WhyLine::of("{} is on no disk", &[version]),
         }
     }
 
-    fn outcome(&self, writer: &Writer<'_>, quorum: &[Replica], is_over: bool) -> Line {
+    fn outcome(&self, writer: &Writer<'_>, quorum: &[Replica], is_over: bool) -> WhyLine {
         let needed = writer.account.started.needed;
         let fallbacks = counted_fallbacks(writer.account).len();
         let text = match &writer.account.ended {
             None => "It is still in flight".into(),
             Some((_, Ended::Stored)) if !is_over && !quorum.is_empty() => {
                 let mut line =
-                    Line::text(&format!("It is later acknowledged with W = {needed}, by"));
+                    WhyLine::text(&format!("It is later acknowledged with W = {needed}, by"));
                 quorum.iter().for_each(|it| line.push(self.node(it.node, it.hint(), "")));
                 return line;
             }
@@ -101,6 +101,6 @@ impl Author<'_> {
                 format!("It {setback}, but is not rolled back")
             }
         };
-        Line::text(&text)
+        WhyLine::text(&text)
     }
 }

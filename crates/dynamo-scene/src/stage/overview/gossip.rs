@@ -1,7 +1,7 @@
 //! What Gossip draws: who told whom of a membership change, or what each node believes about one
 //! of them and why (4.8).
 
-use dynamo_analysis::overview::{Belief, Hop, Reason, Rumour, Telling};
+use dynamo_analysis::overview::{Belief, GossipHop, Reason, Rumour, Telling};
 use dynamo_core::{Endpoint, Message, NodeId};
 use dynamo_explain::phrases::length;
 use dynamo_explain::phrases::members::standing;
@@ -111,7 +111,7 @@ pub(in crate::stage) fn arrows(scene: &Scene<'_>, rumour: &Rumour) -> Vec<Arrow>
             };
             let blocked =
                 hops.iter().filter(|hop| !hop.is_in_flight(scene.view.moment)).map(|hop| {
-                    let title = Hop::caption(scene.view, &[*hop]);
+                    let title = GossipHop::caption(scene.view, &[*hop]);
                     let arrow =
                         arrow(hop.from, hop.to, "blocked", Vec::new(), title, Some(hop.message));
                     Arrow { lost_at: Some(lost_at(scene, hop)), ..arrow }
@@ -139,7 +139,7 @@ pub(in crate::stage) fn arrows(scene: &Scene<'_>, rumour: &Rumour) -> Vec<Arrow>
 }
 
 /// The part of its way that a lost hop travels.
-fn lost_at(scene: &Scene<'_>, hop: &Hop) -> f64 {
+fn lost_at(scene: &Scene<'_>, hop: &GossipHop) -> f64 {
     let (from, to) = (hop.from.into(), hop.to.into());
     scene.plan.way(from, to).and_then(|way| barrier(scene, from, to, &way)).unwrap_or(LOST)
 }
@@ -270,7 +270,7 @@ pub(in crate::stage) fn paint_messages(scene: &Scene<'_>, rumour: &Rumour, items
 }
 
 /// Draws the news on its way, and behind it the line that becomes its arrow.
-fn paint_hop(scene: &Scene<'_>, hop: &Hop, items: &mut Vec<Item>) {
+fn paint_hop(scene: &Scene<'_>, hop: &GossipHop, items: &mut Vec<Item>) {
     let Some(way) = scene.plan.way(hop.from.into(), hop.to.into()) else { return };
     let [elapsed, whole] = [scene.view.moment, hop.end]
         .map(|until| until.time.since(hop.start.time).as_micros().max(1) as f64);

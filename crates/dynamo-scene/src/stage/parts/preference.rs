@@ -1,7 +1,7 @@
 //! The nodes that the clockwise walk from the focused key meets: its preference list (4.3, 4.6).
 
 use dynamo_analysis::replicas;
-use dynamo_analysis::replicas::Role;
+use dynamo_analysis::replicas::NodeRole;
 use dynamo_core::ring::{Position, PreferenceList};
 use dynamo_core::{Key, NodeId};
 use dynamo_sim::View;
@@ -94,8 +94,8 @@ fn fallbacks(
 ) -> Vec<(NodeId, NodeId)> {
     let used = view.nodes.iter().filter_map(|(node, state)| {
         match replicas::role(*node, state, key, list, request)? {
-            Role::Fallback { owner } => Some((*node, owner)),
-            Role::Primary { .. } | Role::NotReplica => None,
+            NodeRole::Fallback { owner } => Some((*node, owner)),
+            NodeRole::Primary { .. } | NodeRole::NotReplica => None,
         }
     });
     // A strict request on the screen must not seem to have a fallback.

@@ -7,8 +7,8 @@ use dynamo_analysis::letters::{Letters, hue, is_own_label};
 use dynamo_analysis::overview::Overview;
 use dynamo_analysis::pick::Pick;
 use dynamo_analysis::quorums::Quorums;
-use dynamo_analysis::replicas::Status;
-use dynamo_analysis::wait::Wait;
+use dynamo_analysis::replicas::ReplicaStatus;
+use dynamo_analysis::wait::TimerWait;
 use dynamo_analysis::{gossip, replicas};
 use dynamo_check::audit::Discard;
 use dynamo_core::id::{Subject, TaskKind};
@@ -75,7 +75,7 @@ pub(in crate::stage) struct Scene<'a> {
     /// The latest values of the focused key.
     pub values: Shared<[Value]>,
     /// The timer on which the next event depends.
-    pub wait: Option<&'a Wait>,
+    pub wait: Option<&'a TimerWait>,
     /// Whether messages pass too quickly to be followed.
     pub is_fast: bool,
     /// Whether it is a frame of an animation.
@@ -260,7 +260,7 @@ impl<'a> Scene<'a> {
     }
 
     /// The status of a node's replica of the focused key, once any node stores that key.
-    pub(crate) fn status(&self, node: NodeId) -> Option<Status> {
+    pub(crate) fn status(&self, node: NodeId) -> Option<ReplicaStatus> {
         let key = self.focus.filter(|_| self.sees_into(node) && !self.latest.is_empty())?;
         Some(replicas::status(self.view.nodes.get(&node)?, key, &self.latest))
     }

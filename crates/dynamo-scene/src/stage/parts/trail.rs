@@ -183,12 +183,12 @@ impl Trail {
             {
                 self.bring_back(trace, id, *request, key);
             }
-            TraceEvent::Noted { fact: Fact::TombstoneReaped { key: collected }, .. }
+            TraceEvent::Noted { fact: Fact::TombstoneCollected { key: collected }, .. }
                 if collected == key && self.has_ended && !stays =>
             {
                 self.clear();
             }
-            TraceEvent::Noted { node, fact: Fact::HintForgotten { owner, key: hinted } }
+            TraceEvent::Noted { node, fact: Fact::HintDeleted { owner, key: hinted } }
                 if hinted == key && !stays =>
             {
                 self.add_handoff(trace, id, ((*node).into(), (*owner).into()), key);

@@ -2,7 +2,7 @@
 //! there to the fallbacks (4.3, 4.6).
 
 use dynamo_analysis::pick::Pick;
-use dynamo_analysis::replicas::Role;
+use dynamo_analysis::replicas::NodeRole;
 use dynamo_core::ring::Position;
 
 use super::{MOST_ITEMS, extent, has_free_tokens};
@@ -167,8 +167,8 @@ fn paint_rank(scene: &Scene<'_>, step: &Step, angle: f64, items: &mut Vec<Item>)
     let Step { node, rank, choice, .. } = *step;
     let is_down = is_down(scene.view, node);
     let (look, role) = match choice {
-        Choice::Primary => ("primary", Role::Primary { rank }.words(scene.view)),
-        Choice::Fallback(owner) => ("fallback", Role::Fallback { owner }.words(scene.view)),
+        Choice::Primary => ("primary", NodeRole::Primary { rank }.words(scene.view)),
+        Choice::Fallback(owner) => ("fallback", NodeRole::Fallback { owner }.words(scene.view)),
         Choice::SameZone => ("skipped", SKIPPED_ZONE.into()),
         Choice::Unused if is_down => ("skipped", "skipped, because it is down".into()),
         Choice::Unused => ("skipped", "a possible fallback".into()),

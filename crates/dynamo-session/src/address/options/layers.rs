@@ -7,7 +7,7 @@ use dynamo_sim::history::link::{Link, pack, unpack};
 use dynamo_sim::script::{MAX_TEXT_BYTES, node};
 
 use super::Text;
-use crate::commands::premise::Premise;
+use crate::commands::what_if::WhatIf;
 use crate::selection::tool::Tool;
 use crate::selection::why::Side;
 use crate::session::layers::Enlarged;
@@ -59,7 +59,7 @@ impl Layers {
             "inspector" => self.inspector = Some(PickName::new(value)?),
             "why" => self.why.get_or_insert_default().request = Some(request_named(value)?),
             "story" => self.why.get_or_insert_default().story = Some(parse_question(value)?),
-            "replay" => self.replay = Some(Premise::parse(&unpacked(value.strip_prefix("1.")?)?)?),
+            "replay" => self.replay = Some(WhatIf::parse(&unpacked(value.strip_prefix("1.")?)?)?),
             "turn" => self.turn = Some(index(value)?),
             _ if name.starts_with("why-") => {
                 // Without a subject, which comes first, these describe nothing.

@@ -3,18 +3,18 @@
 use dynamo_lessons::trials::Trials;
 use dynamo_lessons::{Lesson, MAX_STEPS};
 
-use super::{Outline, Role};
+use super::{Outline, StepRole};
 use crate::trace::shared::SharedRun;
 
 /// The check that each exercise is solved by its author's clicks, and not by waiting.
 #[derive(Default)]
-pub struct Review {
+pub struct ExerciseCheck {
     /// The exercises that have failed so far, each with the reason.
     pub defects: Vec<(usize, &'static str)>,
     open: Vec<(usize, Trials)>,
 }
 
-impl Review {
+impl ExerciseCheck {
     /// Simulates about this many records. False if the check was complete already.
     pub fn advance(&mut self, records: usize) -> bool {
         let Some((step, trials)) = self.open.last_mut() else { return false };
@@ -41,26 +41,26 @@ impl Outline {
             question.options.iter().any(|it| it.is_right == is_right && !it.text.is_empty())
         };
         Some(match question.role {
-            Role::Watch => return None,
-            Role::Exercise if question.prompt.is_empty() => "Enter the task.",
-            Role::Exercise => return None,
-            Role::Predict if item.stop <= self.stop_before(step) => {
+            StepRole::Watch => return None,
+            StepRole::Exercise if question.prompt.is_empty() => "Enter the task.",
+            StepRole::Exercise => return None,
+            StepRole::Predict if item.stop <= self.stop_before(step) => {
                 "Students would already see the answer. Ask at the step before."
             }
-            Role::Predict if question.prompt.is_empty() => "Enter the question.",
-            Role::Predict if has(true) && has(false) => return None,
-            Role::Predict => {
+            StepRole::Predict if question.prompt.is_empty() => "Enter the question.",
+            StepRole::Predict if has(true) && has(false) => return None,
+            StepRole::Predict => {
                 "Enter the options, and tick those that are correct. One must be incorrect."
             }
         })
     }
 
     /// Begins to check the exercises.
-    pub fn review(&self, run: &SharedRun) -> Review {
-        let (mut review, mut lesson) = (Review::default(), None);
+    pub fn review(&self, run: &SharedRun) -> ExerciseCheck {
+        let (mut review, mut lesson) = (ExerciseCheck::default(), None);
         for (index, (first, last)) in self.sections().into_iter().enumerate() {
             let question = &self.items[last].question;
-            let defect = if question.role != Role::Exercise {
+            let defect = if question.role != StepRole::Exercise {
                 continue;
             } else if self.start(first, last).is_none() {
                 "Students have nothing to click here. Choose a step that follows your clicks."

@@ -4,7 +4,7 @@ use dynamo_lessons::results::{Clicks, Condition, describe};
 use dynamo_lessons::trials::Trials;
 use dynamo_sim::script::{Line, Trigger};
 
-use super::{Choice, Outline, Role};
+use super::{Choice, Outline, StepRole};
 use crate::trace::shared::SharedRun;
 
 /// The conditions that a goal can have.
@@ -72,9 +72,9 @@ impl Outline {
     }
 
     /// Changes what students do with a step. What the author has entered for another role is kept.
-    pub fn assign(&mut self, step: usize, role: Role, run: &SharedRun) {
+    pub fn assign(&mut self, step: usize, role: StepRole, run: &SharedRun) {
         self.forget_default_goal(step, run);
-        if role == Role::Exercise && self.items[step].question.goal.is_empty() {
+        if role == StepRole::Exercise && self.items[step].question.goal.is_empty() {
             self.items[step].question.goal = self.default_goal(step, run);
         }
         let question = &mut self.items[step].question;
@@ -88,7 +88,7 @@ impl Outline {
     pub fn take_over(&mut self, exercise: usize, first: usize, run: &SharedRun) {
         self.forget_default_goal(exercise, run);
         self.begin(exercise, first);
-        self.assign(exercise, Role::Exercise, run);
+        self.assign(exercise, StepRole::Exercise, run);
     }
 
     fn default_goal(&self, exercise: usize, run: &SharedRun) -> String {

@@ -12,7 +12,7 @@
 
 use std::fmt::Write;
 
-use dynamo_lessons::{Answer, Block, Question, plain};
+use dynamo_lessons::{Answer, Block, ReviewQuestion, plain};
 use dynamo_sim::Script;
 
 use super::text::{escaped, first_paragraph};
@@ -58,7 +58,7 @@ impl GradedQuestion {
             Some("Enter at least two options.")
         } else if right == 0 {
             Some("Mark an option as correct.")
-        } else if !self.is_single_choice && self.prompt.ends_with(Question::CHOOSE_ONE) {
+        } else if !self.is_single_choice && self.prompt.ends_with(ReviewQuestion::CHOOSE_ONE) {
             Some("The question says “Choose one.” Delete that, or switch to Choose one.")
         } else if self.is_single_choice && right > 1 {
             // The form prevents this, but Script and Markdown do not.
@@ -75,19 +75,19 @@ impl GradedQuestion {
     /// The prompt that students read.
     fn full_prompt(&self) -> String {
         let prompt = &self.prompt;
-        if !self.is_single_choice || prompt.ends_with(Question::CHOOSE_ONE) {
+        if !self.is_single_choice || prompt.ends_with(ReviewQuestion::CHOOSE_ONE) {
             return prompt.clone();
         }
         if prompt.is_empty() {
-            return Question::CHOOSE_ONE.into();
+            return ReviewQuestion::CHOOSE_ONE.into();
         }
         let period = if prompt.ends_with(char::is_alphanumeric) { "." } else { "" };
-        format!("{prompt}{period} {}", Question::CHOOSE_ONE)
+        format!("{prompt}{period} {}", ReviewQuestion::CHOOSE_ONE)
     }
 
     /// A question of a lesson file, as far as the form can show it. Nothing is lost, because
     /// `Outline::script_of` refuses a file that it cannot generate again.
-    pub(super) fn from_lesson(question: &Question) -> Self {
+    pub(super) fn from_lesson(question: &ReviewQuestion) -> Self {
         let choice = |option: &Answer| Choice::new(option.is_right, plain(&option.text));
         let mut options: Vec<Choice> = question.options.iter().map(choice).collect();
         // Until one is right, the options are a list in the prompt. Such a question reopens too.
@@ -103,7 +103,7 @@ impl GradedQuestion {
             Some(Block::Paragraph(text)) => plain(text),
             _ => String::new(),
         };
-        let without_rule = text.strip_suffix(Question::CHOOSE_ONE);
+        let without_rule = text.strip_suffix(ReviewQuestion::CHOOSE_ONE);
         GradedQuestion {
             prompt: without_rule.unwrap_or(&text).trim_end().to_string(),
             options,

@@ -5,13 +5,13 @@ use std::fmt::Write;
 use dynamo_core::Duration;
 use dynamo_explain::steps::notes::Note;
 use dynamo_lessons::results::describe;
-use dynamo_lessons::{Act, Lesson, Step, Tab, plain};
+use dynamo_lessons::{Act, Lesson, LessonStep, Tab, plain};
 use dynamo_sim::script::{Line, Trigger};
 use dynamo_sim::{Script, Setup};
 
 use super::graded::{self, GradedQuestion};
 use super::text::{escaped, first_paragraph};
-use super::{Choice, Outline, Question, Role, about, description, one_line};
+use super::{Choice, Outline, StepQuestion, StepRole, about, description, one_line};
 use crate::selection::look::Look;
 use crate::selection::step_view::StepView;
 use crate::trace::shared::SharedRun;
@@ -56,9 +56,13 @@ impl Outline {
             let (count, stop) = (&mut counts[question.role as usize], item.stop);
             *count += 1;
             let (heading, text, after) = match question.role {
-                Role::Watch => (format!("Watch: {}", steps[last].label), &item.caption, ""),
-                Role::Predict => (format!("Prediction {count}"), &question.prompt, &*item.caption),
-                Role::Exercise => (format!("Exercise {count}"), &question.prompt, &*item.caption),
+                StepRole::Watch => (format!("Watch: {}", steps[last].label), &item.caption, ""),
+                StepRole::Predict => {
+                    (format!("Prediction {count}"), &question.prompt, &*item.caption)
+                }
+                StepRole::Exercise => {
+                    (format!("Exercise {count}"), &question.prompt, &*item.caption)
+                }
             };
             paragraph(&mut body, "## ", &heading);
             paragraph(&mut body, "", text);
@@ -66,7 +70,7 @@ impl Outline {
                 block(&mut body, "dynamo-view", &view_block(look));
             }
             let mut act = String::new();
-            if question.role == Role::Exercise {
+            if question.role == StepRole::Exercise {
                 let from = self.stop_before(first);
                 let is_solution = |line: &Line| self.is_solution(first, last, line);
                 _ = writeln!(act, "goal result\nfrom {from}");
@@ -78,7 +82,7 @@ impl Outline {
                     }
                 }
                 script.lines.retain(|it| !is_solution(it));
-            } else if question.role == Role::Predict {
+            } else if question.role == StepRole::Predict {
                 body.push('\n');
                 for Choice { is_right, text } in
                     question.options.iter().filter(|it| !it.text.is_empty())
@@ -92,8 +96,8 @@ impl Outline {
                 }
             }
             block(&mut body, "dynamo", &format!("{act}until {stop}"));
-            if question.role == Role::Exercise {
-                block(&mut body, Step::REQUIREMENTS, &question.goal);
+            if question.role == StepRole::Exercise {
+                block(&mut body, LessonStep::REQUIREMENTS, &question.goal);
                 paragraph(&mut body, "> ", &question.hint);
             }
             paragraph(&mut body, "", after);
@@ -110,7 +114,7 @@ impl Outline {
     /// The run that a lesson file describes, unless its outline would lose something of the file.
     pub(crate) fn script_of(text: &str) -> Option<Script> {
         let lesson: Lesson = text.parse().ok()?;
-        let stops = lesson.steps.iter().map(Step::stop).collect::<Option<Vec<_>>>()?;
+        let stops = lesson.steps.iter().map(LessonStep::stop).collect::<Option<Vec<_>>>()?;
         let title = if lesson.title == UNTITLED { "" } else { &lesson.title };
         let about = about(title, &first_paragraph(&lesson.about));
         let run = SharedRun::play(Script { about, ..lesson.script.clone() });
@@ -122,9 +126,9 @@ impl Outline {
             let ends = |it: &usize| new.items[*it].stop == *stop;
             let last = (first..new.items.len()).rev().filter(ends).nth(later)?;
             let role = match step.act {
-                Act::Goal(_) => Role::Exercise,
-                _ if step.prediction.is_empty() => Role::Watch,
-                _ => Role::Predict,
+                Act::Goal(_) => StepRole::Exercise,
+                _ if step.prediction.is_empty() => StepRole::Watch,
+                _ => StepRole::Predict,
             };
             let goal = match &step.act {
                 Act::Goal(goal) => checklist_lines(&goal.requirements, &lesson.script.setup),
@@ -132,11 +136,11 @@ impl Outline {
             };
             let (item, view) = (&mut new.items[last], StepView::of(&lesson, index));
             item.caption =
-                first_paragraph(if role == Role::Watch { &step.text } else { &step.after });
+                first_paragraph(if role == StepRole::Watch { &step.text } else { &step.after });
             item.look = Look { view: view.tab, ..Look::of(view.mode) };
-            item.question = Question {
+            item.question = StepQuestion {
                 role,
-                prompt: if role == Role::Watch {
+                prompt: if role == StepRole::Watch {
                     String::new()
                 } else {
                     first_paragraph(&step.text)

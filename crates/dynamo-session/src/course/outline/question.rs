@@ -4,7 +4,7 @@ use super::one_line;
 
 /// What students do with a step.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Role {
+pub enum StepRole {
     /// They watch it.
     #[default]
     Watch,
@@ -32,9 +32,9 @@ impl Choice {
 
 /// The question of a step. It keeps the parts of other roles, in case the author returns to one.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Question {
+pub struct StepQuestion {
     /// What students do.
-    pub role: Role,
+    pub role: StepRole,
     /// The question or the task.
     pub prompt: String,
     /// The options of a prediction.
@@ -47,13 +47,13 @@ pub struct Question {
     pub(super) begins: bool,
 }
 
-impl Question {
-    pub(super) fn read(parts: &[(String, String)]) -> Question {
-        let mut it = Question::default();
+impl StepQuestion {
+    pub(super) fn read(parts: &[(String, String)]) -> StepQuestion {
+        let mut it = StepQuestion::default();
         for (name, text) in parts.iter().cloned() {
             match name.as_str() {
-                "predict" => (it.role, it.prompt) = (Role::Predict, text),
-                "task" => (it.role, it.prompt) = (Role::Exercise, text),
+                "predict" => (it.role, it.prompt) = (StepRole::Predict, text),
+                "task" => (it.role, it.prompt) = (StepRole::Exercise, text),
                 "right" | "wrong" => it.options.push(Choice::new(name == "right", text)),
                 "draft" => it.prompt = text,
                 "goal" => it.goal = format!("{}\n{text}", it.goal).trim().into(),
@@ -69,12 +69,12 @@ impl Question {
         let mut all = Vec::new();
         let mut add = |name: &str, text: &str| all.push((name.to_string(), one_line(text)));
         match self.role {
-            Role::Watch if self.prompt.is_empty() => {}
-            Role::Watch => add("draft", &self.prompt),
-            Role::Predict => add("predict", &self.prompt),
-            Role::Exercise => add("task", &self.prompt),
+            StepRole::Watch if self.prompt.is_empty() => {}
+            StepRole::Watch => add("draft", &self.prompt),
+            StepRole::Predict => add("predict", &self.prompt),
+            StepRole::Exercise => add("task", &self.prompt),
         }
-        if self.role == Role::Predict || self.options.iter().any(|it| !it.text.is_empty()) {
+        if self.role == StepRole::Predict || self.options.iter().any(|it| !it.text.is_empty()) {
             for Choice { is_right, text } in &self.options {
                 add(if *is_right { "right" } else { "wrong" }, text);
             }

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use super::Results;
 use crate::course::study::Study;
-use crate::course::task::{Task, TaskKind};
+use crate::course::task::{GradedKind, GradedTask};
 
 /// The tasks to which the numbers in stored results refer.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -90,7 +90,7 @@ impl Replaced {
 impl Results {
     /// The ID under which a gradebook gets a task's result. If the student's record may have that
     /// ID for another task, it is followed by the version of the lesson.
-    pub fn interaction_id(&self, task: &Task) -> String {
+    pub fn interaction_id(&self, task: &GradedTask) -> String {
         if self.replaced.reported.contains(&task.number) {
             format!("{}-v{}", task.id, self.replaced.count.saturating_add(1))
         } else {
@@ -129,7 +129,7 @@ impl Results {
         };
 
         // The steps after an open exercise may show its solution.
-        let mut steps = study.tasks.iter().filter(|task| task.kind != TaskKind::Question);
+        let mut steps = study.tasks.iter().filter(|task| task.kind != GradedKind::Question);
         let first_open = steps.find(|task| !next.is_graded(task.number));
         let step = self.moved_step(old, study);
         next.step = first_open.map_or(step, |task| step.min(task.number));

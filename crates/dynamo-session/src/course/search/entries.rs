@@ -1,13 +1,13 @@
 //! What can be found: the terms, the tour, the lessons, the kinds of practice and the examples.
 
-use dynamo_lessons::practice::Kind;
+use dynamo_lessons::practice::ProblemKind;
 use dynamo_lessons::{Block, Lesson, plain};
 use dynamo_sim::english;
 
 use super::words::{self, Word};
 use crate::course::progress::lessons;
 use crate::tour::chapter::Chapter;
-use crate::tour::famous::{Famous, RUNS};
+use crate::tour::examples::{Example, RUNS};
 
 /// Where a hit leads.
 #[derive(Clone, Debug, PartialEq)]
@@ -28,9 +28,9 @@ pub enum Place {
         step: usize,
     },
     /// Practice problems of one kind.
-    Practice(Kind),
+    Practice(ProblemKind),
     /// An example.
-    Example(Famous),
+    Example(Example),
 }
 
 /// A title or a sentence.
@@ -115,7 +115,7 @@ pub(super) fn course() -> Vec<Entry> {
     for example in RUNS {
         entries.push(Entry::new(Place::Example(example), example.title(), &example.about()));
     }
-    for kind in Kind::ALL {
+    for kind in ProblemKind::ALL {
         let mut entry = Entry::new(Place::Practice(*kind), kind.title(), task(*kind));
         entry.headings.push(Passage::new("Practice problems"));
         entries.push(entry);
@@ -151,13 +151,15 @@ fn steps(listed: &dynamo_lessons::Entry, number: usize, lesson: &Lesson) -> Vec<
 }
 
 /// What the problems of a kind ask for.
-fn task(kind: Kind) -> &'static str {
+fn task(kind: ProblemKind) -> &'static str {
     match kind {
-        Kind::PreferenceList => "Find a key's replicas on a ring with virtual nodes.",
-        Kind::Membership => "Work out which keys move when a node joins or leaves.",
-        Kind::Clocks => "Decide whether two vector clocks are ordered or concurrent.",
-        Kind::Quorum => "Decide which requests reach their quorum in a network partition.",
-        Kind::History => "Follow a history of puts, and find the siblings that a get returns.",
+        ProblemKind::PreferenceList => "Find a key's replicas on a ring with virtual nodes.",
+        ProblemKind::Membership => "Work out which keys move when a node joins or leaves.",
+        ProblemKind::Clocks => "Decide whether two vector clocks are ordered or concurrent.",
+        ProblemKind::Quorum => "Decide which requests reach their quorum in a network partition.",
+        ProblemKind::History => {
+            "Follow a history of puts, and find the siblings that a get returns."
+        }
     }
 }
 

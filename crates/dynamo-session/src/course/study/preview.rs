@@ -6,13 +6,13 @@
 use std::rc::Rc;
 
 use dynamo_core::Duration;
-use dynamo_lessons::{Act, Block, Inline, Lesson, Question, Step};
+use dynamo_lessons::{Act, Block, Inline, Lesson, LessonStep, ReviewQuestion};
 use dynamo_sim::script::Trigger;
 use dynamo_sim::{Moment, Script};
 
 use super::Study;
 use crate::course::pages::Pages;
-use crate::course::task::TaskKind;
+use crate::course::task::GradedKind;
 
 const ENDS_HERE: &str = "The preview ends here.";
 
@@ -24,7 +24,7 @@ impl Study {
 
     /// Whether that task is a question or a problem, which has no run.
     pub(crate) fn is_at_previewed_text(&self) -> bool {
-        self.is_at_preview_end() && self.preview_end != Some(TaskKind::Exercise)
+        self.is_at_preview_end() && self.preview_end != Some(GradedKind::Exercise)
     }
 
     /// The last step that can be opened. A preview has no review after its steps.
@@ -37,8 +37,8 @@ impl Study {
         let Some(task) = self.tasks.first() else { return self };
         let kind = task.kind;
         let index = match kind {
-            TaskKind::Exercise | TaskKind::Problem => task.step_index(),
-            TaskKind::Question => self.lesson.steps.len(),
+            GradedKind::Exercise | GradedKind::Problem => task.step_index(),
+            GradedKind::Question => self.lesson.steps.len(),
         };
         let end = self.begins(index);
 
@@ -49,7 +49,7 @@ impl Study {
         let is_generated = (0..=index).map(|step| self.pages.interlude(step).is_some());
 
         let mut script = self.lesson.script_at(index);
-        if kind == TaskKind::Exercise {
+        if kind == GradedKind::Exercise {
             cut_off(&mut script, end);
         }
         let lesson = Lesson { script, steps, questions: Vec::new(), ..Lesson::clone(&self.lesson) };
@@ -66,7 +66,7 @@ impl Study {
 
     /// A step that says why the preview ends, and what the task asks. As a part of the lesson, it
     /// is also a slide.
-    fn closing_step(&self, kind: TaskKind, index: usize) -> Step {
+    fn closing_step(&self, kind: GradedKind, index: usize) -> LessonStep {
         let mut text = vec![reason(kind)];
         let step = self.lesson.steps.get(index);
         match (&self.practice, step) {
@@ -74,7 +74,7 @@ impl Study {
             (None, Some(exercise)) => text.extend(exercise.text.clone()),
             (None, None) => text.extend(self.lesson.questions.iter().flat_map(unanswered)),
         }
-        Step {
+        LessonStep {
             line: step.map_or(1, |step| step.line),
             title: step.map_or("Review questions", |step| &step.title).into(),
             text,
@@ -92,11 +92,11 @@ fn cut_off(script: &mut Script, end: Moment) {
     script.until = Some(end.time + Duration::millis(1));
 }
 
-fn reason(kind: TaskKind) -> Block {
+fn reason(kind: GradedKind) -> Block {
     let graded = match kind {
-        TaskKind::Exercise => "This exercise is graded, and later steps may show its solution.",
-        TaskKind::Question => "It takes no answers, because these questions are graded.",
-        TaskKind::Problem => "It takes no answers, because these problems are graded.",
+        GradedKind::Exercise => "This exercise is graded, and later steps may show its solution.",
+        GradedKind::Question => "It takes no answers, because these questions are graded.",
+        GradedKind::Problem => "It takes no answers, because these problems are graded.",
     };
     Block::Quote(vec![Block::Paragraph(vec![
         Inline::Strong(vec![Inline::Text(ENDS_HERE.into())]),
@@ -105,7 +105,7 @@ fn reason(kind: TaskKind) -> Block {
 }
 
 /// A question with its options as a plain list.
-fn unanswered(question: &Question) -> Vec<Block> {
+fn unanswered(question: &ReviewQuestion) -> Vec<Block> {
     let mut blocks = question.prompt.clone();
     let options = question.options.iter();
     let items: Vec<_> =

@@ -4,10 +4,10 @@
 //! solution. Hashes are stored, so they are made from texts whose form no release may change.
 
 use dynamo_core::wire;
-use dynamo_lessons::practice::Kind;
-use dynamo_lessons::{Block, Event, Goal, Lesson, Question, Target, plain};
+use dynamo_lessons::practice::ProblemKind;
+use dynamo_lessons::{Block, Event, Goal, Lesson, ReviewQuestion, Target, plain};
 
-use super::Task;
+use super::GradedTask;
 use crate::course::prose::prose;
 
 /// Eight digits, so that the hashes of the largest set fit into a SCORM record.
@@ -29,7 +29,7 @@ pub(crate) fn of_exercise(lesson: &Lesson, index: usize, goal: &Goal) -> u32 {
 }
 
 /// The hash of a review question. A response names options by letter, so their order counts.
-pub(crate) fn of_question(question: &Question) -> u32 {
+pub(crate) fn of_question(question: &ReviewQuestion) -> u32 {
     let mut parts = vec![words(&question.prompt)];
     for option in &question.options {
         parts.push(format!("{} {}", option.is_right, single_spaced(&plain(&option.text))));
@@ -38,12 +38,12 @@ pub(crate) fn of_question(question: &Question) -> u32 {
 }
 
 /// The hash of a practice problem. Each student has another seed, which their results store.
-pub(crate) fn of_problem(kind: Kind, index: u8) -> u32 {
+pub(crate) fn of_problem(kind: ProblemKind, index: u8) -> u32 {
     digest(&[kind.name().into(), index.to_string()])
 }
 
 /// Gives each repetition of a task a hash of its own, so that one result counts only once.
-pub(crate) fn tell_apart(tasks: &mut [Task]) {
+pub(crate) fn tell_apart(tasks: &mut [GradedTask]) {
     for index in 0..tasks.len() {
         while tasks[..index].iter().any(|earlier| earlier.hash == tasks[index].hash) {
             tasks[index].hash += 1;

@@ -15,7 +15,7 @@ use std::mem::Discriminant;
 
 use dynamo_core::Fact;
 use dynamo_core::message::MessageKind;
-use dynamo_explain::steps::{Kind, Plot};
+use dynamo_explain::steps::{Plot, StepKind};
 use dynamo_sim::trace::EventId;
 use dynamo_sim::{Moment, TraceEvent};
 
@@ -52,8 +52,15 @@ const PUT_SHARE: f64 = 0.42;
 /// What a viewer can have seen, whichever nodes and versions it involved.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) enum Topic {
-    Cue { step: Option<Kind>, event: Discriminant<TraceEvent>, fact: Option<Discriminant<Fact>> },
-    Message { step: Option<Kind>, kind: MessageKind },
+    Cue {
+        step: Option<StepKind>,
+        event: Discriminant<TraceEvent>,
+        fact: Option<Discriminant<Fact>>,
+    },
+    Message {
+        step: Option<StepKind>,
+        kind: MessageKind,
+    },
     Passage(Discriminant<Plot>),
     Takeover,
     Highlight(Feature),

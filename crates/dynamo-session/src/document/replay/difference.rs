@@ -14,7 +14,7 @@ const CLEAR_CHANGE: Duration = Duration::millis(10);
 
 /// The answer to "What if?".
 #[derive(Clone, Debug, PartialEq)]
-pub enum Verdict {
+pub enum ReplayVerdict {
     /// The first difference is in the turn with this index.
     Differs(usize),
     /// No result differs, but the turn with this index takes a clearly different time.
@@ -35,10 +35,12 @@ pub struct Difference {
     pub is_stored: bool,
 }
 
-impl Verdict {
+impl ReplayVerdict {
     /// The index of its turn.
     pub fn turn(&self) -> usize {
-        let (Verdict::Differs(turn) | Verdict::Latency(turn) | Verdict::Same(turn)) = self;
+        let (ReplayVerdict::Differs(turn)
+        | ReplayVerdict::Latency(turn)
+        | ReplayVerdict::Same(turn)) = self;
         *turn
     }
 }
@@ -58,7 +60,7 @@ impl Replayed {
 
     /// A client's result or a refused command outranks a clearly different latency, and that outranks
     /// any difference on a disk.
-    pub fn verdict(&self) -> Verdict {
+    pub fn verdict(&self) -> ReplayVerdict {
         let [own, replay] = &self.last_views();
         let aspects = differences(own, replay);
         let has_other_result = |turn: &Turn| {
@@ -66,14 +68,14 @@ impl Replayed {
                 || turn.requests.iter().any(|id| aspects.contains(&Aspect::Operation(*id)))
         };
         if let Some(first) = self.turns.iter().position(has_other_result) {
-            return Verdict::Differs(first);
+            return ReplayVerdict::Differs(first);
         }
         let most_changed = self.most_changed();
         if self.turns.get(most_changed).is_some_and(|turn| self.has_other_latency(turn)) {
-            return Verdict::Latency(most_changed);
+            return ReplayVerdict::Latency(most_changed);
         }
         let first = self.turns.iter().position(|turn| self.stored(turn).is_some());
-        first.map_or(Verdict::Same(most_changed), Verdict::Differs)
+        first.map_or(ReplayVerdict::Same(most_changed), ReplayVerdict::Differs)
     }
 
     /// Whether a request of a turn takes a clearly different time.

@@ -2,24 +2,24 @@
 
 use std::rc::Rc;
 
-use super::{Replayed, Verdict};
-use crate::commands::premise::Premise;
+use super::{ReplayVerdict, Replayed};
+use crate::commands::what_if::WhatIf;
 use crate::document::Document;
 use crate::trace::order::Way;
 
 /// The replay that is shown in place of the ring.
 #[derive(Clone, Debug, PartialEq)]
 pub struct OpenReplay {
-    premise: Premise,
+    premise: WhatIf,
     /// Both runs and the answer, once they are simulated.
-    pub result: Option<(Rc<Replayed>, Verdict)>,
+    pub result: Option<(Rc<Replayed>, ReplayVerdict)>,
     /// The index of the turn that is shown.
     pub turn: usize,
 }
 
 impl OpenReplay {
     /// An empty replay, so that the page can respond before it is simulated.
-    pub(crate) fn new(premise: Premise) -> Self {
+    pub(crate) fn new(premise: WhatIf) -> Self {
         OpenReplay { premise, result: None, turn: 0 }
     }
 
@@ -43,7 +43,7 @@ impl OpenReplay {
     }
 
     /// What it changes.
-    pub fn premise(&self) -> &Premise {
+    pub fn premise(&self) -> &WhatIf {
         &self.premise
     }
 

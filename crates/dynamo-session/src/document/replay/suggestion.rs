@@ -10,8 +10,8 @@ use dynamo_sim::trace::loads::has_workload;
 use dynamo_sim::{Moment, Time, View};
 
 use super::outcomes::Outcomes;
-use crate::commands::premise::Premise;
-use crate::commands::premise::choices::{Alternative, Choice, Conditions};
+use crate::commands::what_if::WhatIf;
+use crate::commands::what_if::choices::{Alternative, Choice, Conditions};
 use crate::document::Document;
 use crate::trace::asked;
 use crate::trace::shared::SharedRun;
@@ -46,7 +46,7 @@ impl Document {
     }
 
     /// The results that the replay of a premise will show. Under traffic, those up to a time.
-    fn outcomes(&self, premise: &Premise, until: Time) -> Option<Outcomes> {
+    fn outcomes(&self, premise: &WhatIf, until: Time) -> Option<Outcomes> {
         let script = self.run.get().script().clone();
         if !has_workload(&script) {
             return Some(self.replayed(premise).ok()?.outcomes());

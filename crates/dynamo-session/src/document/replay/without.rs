@@ -9,8 +9,8 @@ use dynamo_sim::trace::loads::has_workload;
 use super::difference::is_clearly_different;
 use super::outcomes::{Outcomes, found};
 use super::suggestion::MOST_RECORDS;
-use crate::commands::premise::choices::Choice;
-use crate::commands::premise::{Premise, faults};
+use crate::commands::what_if::choices::Choice;
+use crate::commands::what_if::{WhatIf, faults};
 use crate::document::Document;
 use crate::trace::asked;
 
@@ -34,7 +34,7 @@ impl Document {
         let offer = |lines: &[usize]| Choice {
             value: String::new(),
             clause: faults::clause(&script, lines),
-            premise: Premise::without(lines.to_vec(), Some(request)),
+            premise: WhatIf::without(lines.to_vec(), Some(request)),
         };
         let is_short = matches!(question, Question::Event(id) if id.0 < MOST_RECORDS);
         if !is_short || !(2..=MOST_TRIED).contains(&lines.len()) {

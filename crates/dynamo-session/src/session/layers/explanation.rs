@@ -5,7 +5,7 @@ use dynamo_sim::Moment;
 
 use super::question::QuestionName;
 use crate::selection::BeforeWhy;
-use crate::selection::why::{self, Asked, Side, Subject};
+use crate::selection::why::{self, Asked, Side, WhySubject};
 use crate::session::Session;
 use crate::trace::shared::SharedRun;
 use crate::trace::stops::script;
@@ -34,11 +34,11 @@ impl Explanation {
     pub(crate) fn of(session: &Session) -> Option<Explanation> {
         let asked = session.selection.why.as_ref()?;
         let (request, story) = match &asked.subject {
-            Subject::Request { id, story } => (Some(*id), story.as_ref()),
-            Subject::Story(question) | Subject::Draft(question) => (None, Some(question)),
+            WhySubject::Request { id, story } => (Some(*id), story.as_ref()),
+            WhySubject::Story(question) | WhySubject::Draft(question) => (None, Some(question)),
         };
         // A draft reopens as its story, which has other steps.
-        let is_draft = matches!(asked.subject, Subject::Draft(_));
+        let is_draft = matches!(asked.subject, WhySubject::Draft(_));
         let asked_at = session.selection.before_why.moment;
         Some(Explanation {
             request,
@@ -62,14 +62,14 @@ impl Explanation {
         self.return_moment(run).max(later)
     }
 
-    fn subject(&self, run: &SharedRun) -> Option<Subject> {
+    fn subject(&self, run: &SharedRun) -> Option<WhySubject> {
         let story = match &self.story {
             Some(name) => Some(name.find(run)?),
             None => None,
         };
         match self.request {
-            Some(id) => Some(Subject::Request { id, story }),
-            None => story.map(Subject::Story),
+            Some(id) => Some(WhySubject::Request { id, story }),
+            None => story.map(WhySubject::Story),
         }
     }
 }

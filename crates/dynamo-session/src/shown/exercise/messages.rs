@@ -7,7 +7,7 @@ use dynamo_sim::script::MessageFault;
 use dynamo_sim::{Command, Moment, TraceEvent, hold};
 
 use super::{Control, Row};
-use crate::session::{Action, Input};
+use crate::session::{Action, UserInput};
 use crate::trace::hold::release;
 
 /// How many records before and after the playhead are searched for a request's messages.
@@ -68,10 +68,10 @@ impl Row<'_> {
             (hold::HOLD, Some((id, _))) if release(view, id).is_some() => {
                 Err("It is held already.")
             }
-            (hold::HOLD, Some((id, _))) => Ok(Action::InTurn(Input::Hold(id))),
-            (MessageFault::Lose, Some((id, _))) => Ok(Action::InTurn(Input::WhatIf(id, None))),
+            (hold::HOLD, Some((id, _))) => Ok(Action::InTurn(UserInput::Hold(id))),
+            (MessageFault::Lose, Some((id, _))) => Ok(Action::InTurn(UserInput::WhatIf(id, None))),
             (MessageFault::Delay(by), Some((id, _))) => {
-                Ok(Action::InTurn(Input::WhatIf(id, Some(by))))
+                Ok(Action::InTurn(UserInput::WhatIf(id, Some(by))))
             }
             (MessageFault::Copy(_), Some((id, name))) => hold::reference(&name)
                 .filter(|_| view.flights.contains_key(&id))

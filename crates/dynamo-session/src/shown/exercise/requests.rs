@@ -9,7 +9,7 @@ use dynamo_sim::{Command, View};
 use super::{Control, Row};
 use crate::commands::forms::{OperationForm, Verb};
 use crate::commands::proposal;
-use crate::session::{Action, Input};
+use crate::session::{Action, UserInput};
 use crate::trace::index::clients;
 
 /// This many puts of new keys in a solution come from Add keys.
@@ -58,7 +58,7 @@ impl Row<'_> {
         let batch = solution.iter().filter(|it| is_from_batch(it)).count();
         if batch >= BATCH {
             solution.retain(|it| !is_from_batch(it));
-            self.button("Add keys", Action::InTurn(Input::AddKeys(batch as u16)));
+            self.button("Add keys", Action::InTurn(UserInput::AddKeys(batch as u16)));
         }
         let Some(first) = solution.first() else { return };
         let any = |test: &dyn Fn(&OperationCommand) -> bool| solution.iter().any(|it| test(it));
@@ -129,7 +129,7 @@ impl Row<'_> {
                 _ if kind == Verb::Put && is_merging && form.value.is_empty() => {
                     Err(format!("{client} has read siblings. Enter the value that replaces them."))
                 }
-                Ok(request) => Ok(Action::InTurn(Input::Request(request))),
+                Ok(request) => Ok(Action::InTurn(UserInput::Request(request))),
                 Err(wrong) => Err(wrong.key.or(wrong.value).or(wrong.needed).unwrap_or_default()),
             };
             self.add(label, Control::Button(action));

@@ -50,7 +50,7 @@ impl Note {
 /// One student's work on one lesson. It is stored as JSON, so fields can only be added.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(default)]
-pub struct Attempt {
+pub struct HomeworkAttempt {
     /// The ID of its lesson. That of a practice set includes the seed.
     pub(super) lesson: String,
     /// Tells it from other attempts at that lesson.
@@ -93,16 +93,16 @@ pub(super) fn own_key(lesson: &str) -> String {
     format!("{ATTEMPT}{lesson}.{OWN}")
 }
 
-impl Attempt {
+impl HomeworkAttempt {
     /// An empty attempt.
-    pub(super) fn new(study: &Study, id: String) -> Attempt {
+    pub(super) fn new(study: &Study, id: String) -> HomeworkAttempt {
         let lesson = study.id.to_string();
-        Attempt { lesson, id, assignment: assignment(study), ..Attempt::default() }
+        HomeworkAttempt { lesson, id, assignment: assignment(study), ..HomeworkAttempt::default() }
     }
 
     /// The reader's own progress, which all tabs share without asking.
-    pub(super) fn own(study: &Study) -> Attempt {
-        Attempt { assignment: OWN.into(), ..Attempt::new(study, OWN.into()) }
+    pub(super) fn own(study: &Study) -> HomeworkAttempt {
+        HomeworkAttempt { assignment: OWN.into(), ..HomeworkAttempt::new(study, OWN.into()) }
     }
 
     pub(super) fn is_own(&self) -> bool {
@@ -111,7 +111,7 @@ impl Attempt {
 
     /// Whether both are attempts at one assignment. A link that names the seed of an attempt at a
     /// practice set, as the page's address does, leads to that attempt too.
-    pub(super) fn is_at_same_assignment(&self, other: &Attempt) -> bool {
+    pub(super) fn is_at_same_assignment(&self, other: &HomeworkAttempt) -> bool {
         self.is_own() == other.is_own()
             && (self.assignment == other.assignment || self.lesson == other.lesson)
     }
@@ -127,12 +127,12 @@ impl Attempt {
     }
 
     /// The same attempt without any work.
-    pub(super) fn emptied(&self) -> Attempt {
-        Attempt {
+    pub(super) fn emptied(&self) -> HomeworkAttempt {
+        HomeworkAttempt {
             lesson: self.lesson.clone(),
             id: self.id.clone(),
             assignment: self.assignment.clone(),
-            ..Attempt::default()
+            ..HomeworkAttempt::default()
         }
     }
 

@@ -13,7 +13,7 @@ use std::rc::Rc;
 
 use dynamo_core::wire;
 
-use super::attempt::{Attempt, assignment, key_prefix};
+use super::attempt::{HomeworkAttempt, assignment, key_prefix};
 use super::embed::{Address, Host};
 use super::{Homework, LAST_NAME, State, Work, import};
 use crate::course::results::Results;
@@ -23,16 +23,16 @@ use crate::storage::library::Scope;
 
 /// The question whether to continue earlier work, or to start as another student.
 #[derive(Debug, PartialEq)]
-pub struct Question {
+pub struct ResumeQuestion {
     /// The lesson, at the step in its address.
     pub study: Study,
     /// The attempts on this device, the one that was changed last first.
-    pub attempts: Vec<Attempt>,
+    pub attempts: Vec<HomeworkAttempt>,
 }
 
 impl Homework {
     /// The question that has to be answered before the open lesson is shown.
-    pub fn question(&self, session: &Session) -> Option<Rc<Question>> {
+    pub fn question(&self, session: &Session) -> Option<Rc<ResumeQuestion>> {
         let State::Asking(question) = &self.state else { return None };
         (session.document.study()?.id == question.study.id).then(|| question.clone())
     }
@@ -74,10 +74,14 @@ impl Homework {
     }
 
     /// The attempt for a lesson, if there is nothing to ask.
-    fn find_or_import_attempt(&mut self, session: &Session, study: &Study) -> Option<Attempt> {
+    fn find_or_import_attempt(
+        &mut self,
+        session: &Session,
+        study: &Study,
+    ) -> Option<HomeworkAttempt> {
         let attempt = match self.attempt_of_tab(study) {
             Some(attempt) => attempt,
-            None if self.is_own_progress(session, study) => Attempt::own(study),
+            None if self.is_own_progress(session, study) => HomeworkAttempt::own(study),
             None => return self.attempt_of_older_embed(study),
         };
         if attempt.is_own() {
@@ -86,9 +90,9 @@ impl Homework {
         Some(attempt)
     }
 
-    fn attempt_of_tab(&self, study: &Study) -> Option<Attempt> {
+    fn attempt_of_tab(&self, study: &Study) -> Option<HomeworkAttempt> {
         let key = self.store.chosen(&study.id).or_else(|| self.store.chosen(&assignment(study)))?;
-        let own = Attempt::own(study);
+        let own = HomeworkAttempt::own(study);
         // The reader's own progress is stored only once there is some.
         if key == own.key() { Some(own) } else { self.store.load(&key) }
     }
@@ -110,13 +114,13 @@ impl Homework {
         }
         // A set's address does not say who began it, so it is the reader's own only if stored as such.
         if study.practice.is_some() && self.has_assignments {
-            return self.store.read(Scope::Browser, &Attempt::own(study).key()).is_some();
+            return self.store.read(Scope::Browser, &HomeworkAttempt::own(study).key()).is_some();
         }
         !self.has_assignments || !session.is_assignment()
     }
 
     /// An embed of an earlier release has kept its work in the tab, so that is this student's.
-    fn attempt_of_older_embed(&mut self, study: &Study) -> Option<Attempt> {
+    fn attempt_of_older_embed(&mut self, study: &Study) -> Option<HomeworkAttempt> {
         self.embed.as_ref()?;
         let drawn = import::with_drawn_problems(&self.store, study);
         let study = drawn.as_ref().unwrap_or(study);
@@ -134,7 +138,7 @@ impl Homework {
         // Work of earlier releases becomes an attempt to offer, unless it is the reader's own progress.
         let is_built_in = study.name.is_some();
         if !is_built_in {
-            let earlier = Attempt::new(&study, import::EARLIER.into());
+            let earlier = HomeworkAttempt::new(&study, import::EARLIER.into());
             import::from_device(&mut self.store, &earlier, &study);
         }
         let new = self.new_attempt(&study);
@@ -144,17 +148,17 @@ impl Homework {
             return self.resume(session, &new);
         }
         attempts.sort_by_key(|attempt| Reverse(attempt.changed));
-        self.state = State::Asking(Rc::new(Question { study, attempts }));
+        self.state = State::Asking(Rc::new(ResumeQuestion { study, attempts }));
         session
     }
 
-    fn new_attempt(&mut self, study: &Study) -> Attempt {
+    fn new_attempt(&mut self, study: &Study) -> HomeworkAttempt {
         self.nonce = self.nonce.wrapping_add(1);
-        Attempt::new(study, format!("a{}-{}", self.store.now(), self.nonce))
+        HomeworkAttempt::new(study, format!("a{}-{}", self.store.now(), self.nonce))
     }
 
     /// Makes it the attempt that this tab works on.
-    pub(super) fn begin(&mut self, study: Study, attempt: &Attempt) {
+    pub(super) fn begin(&mut self, study: Study, attempt: &HomeworkAttempt) {
         self.generation += 1;
         self.state = State::Working(Box::new(Work {
             study,
@@ -168,7 +172,7 @@ impl Homework {
     }
 
     /// The state in which the open lesson has the problems, the results and the page of an attempt.
-    fn resume(&mut self, mut session: Session, attempt: &Attempt) -> Session {
+    fn resume(&mut self, mut session: Session, attempt: &HomeworkAttempt) -> Session {
         let Some(open) = session.document.study().cloned() else { return session };
         let study = attempt.study(&open);
         self.begin(study.clone(), attempt);
@@ -189,7 +193,7 @@ impl Homework {
         self.resume_prediction(session)
     }
 
-    fn choose_and_keep(&mut self, attempt: &Attempt) {
+    fn choose_and_keep(&mut self, attempt: &HomeworkAttempt) {
         self.store.choose(attempt);
         if !attempt.is_own() && self.store.load(&attempt.key()).is_none() {
             self.store.save_in_tab(attempt);
@@ -197,7 +201,7 @@ impl Homework {
     }
 
     /// Answers the question: the state in which one of its attempts continues.
-    pub fn continue_attempt(&mut self, session: &Session, attempt: &Attempt) -> Session {
+    pub fn continue_attempt(&mut self, session: &Session, attempt: &HomeworkAttempt) -> Session {
         let Some(question) = self.question(session) else { return session.clone() };
         let session = self.answer(session, &question, attempt);
         // An address that names a later step has been followed in order to get there.
@@ -232,7 +236,12 @@ impl Homework {
         self.answer(session, &question, &attempt)
     }
 
-    fn answer(&mut self, session: &Session, question: &Question, attempt: &Attempt) -> Session {
+    fn answer(
+        &mut self,
+        session: &Session,
+        question: &ResumeQuestion,
+        attempt: &HomeworkAttempt,
+    ) -> Session {
         let study = &question.study;
         self.choose_and_keep(attempt);
         // A host's commands reach the lesson behind the question, and are nobody's work.
@@ -242,15 +251,18 @@ impl Homework {
 
     /// The state in which the reader practises with newly drawn problems.
     pub fn practise(&mut self, session: &Session, study: Study) -> Session {
-        let attempt =
-            if self.embed.is_some() { self.new_attempt(&study) } else { Attempt::own(&study) };
+        let attempt = if self.embed.is_some() {
+            self.new_attempt(&study)
+        } else {
+            HomeworkAttempt::own(&study)
+        };
         self.open_problems(session, study, &attempt)
     }
 
     /// The same for more problems of the open set. If that was assigned, they are a further attempt.
     pub fn practise_again(&mut self, session: &Session, study: Study) -> Session {
         let open = self.work().map(|work| work.attempt.clone());
-        let Some(open) = open.filter(Attempt::is_at_drawn_assignment) else {
+        let Some(open) = open.filter(HomeworkAttempt::is_at_drawn_assignment) else {
             return self.practise(session, study);
         };
         let mut attempt = self.new_attempt(&study);
@@ -258,7 +270,12 @@ impl Homework {
         self.open_problems(session, study, &attempt)
     }
 
-    fn open_problems(&mut self, session: &Session, study: Study, attempt: &Attempt) -> Session {
+    fn open_problems(
+        &mut self,
+        session: &Session,
+        study: Study,
+        attempt: &HomeworkAttempt,
+    ) -> Session {
         self.choose_and_keep(attempt);
         session.reduce(Navigate::Study(Box::new(study), 0))
     }

@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 
 use dynamo_core::wire;
 
-use super::attempt::{Attempt, assignment};
+use super::attempt::{HomeworkAttempt, assignment};
 use super::{Homework, Keeping, State, import};
 use crate::course::study::Study;
 use crate::session::{Navigate, Session};
@@ -130,7 +130,11 @@ impl Homework {
     }
 
     /// Notes what an embed takes from an attempt. Returns the step at which it was left in this tab.
-    pub(super) fn resume_embedded(&mut self, study: &Study, attempt: &Attempt) -> Option<usize> {
+    pub(super) fn resume_embedded(
+        &mut self,
+        study: &Study,
+        attempt: &HomeworkAttempt,
+    ) -> Option<usize> {
         let steps = self.steps(study);
         let embed = self.embed.as_mut()?;
         let page = embed.page.as_mut()?;
@@ -202,7 +206,8 @@ impl Homework {
     }
 
     pub(super) fn begin_hosted(&mut self, study: Study, student: u64) {
-        let mut attempt = self.store.latest(&Attempt::new(&study, format!("student-{student}")));
+        let mut attempt =
+            self.store.latest(&HomeworkAttempt::new(&study, format!("student-{student}")));
         if import::from_tab(&mut self.store, &format!("student.{student}."), &mut attempt, &study) {
             self.store.save_in_tab(&attempt);
         }

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use dynamo_sim::history::{Place, Tree};
+use dynamo_sim::history::{BranchTree, Place};
 use dynamo_sim::{Command, Moment};
 
 use super::{Homework, Note};
@@ -14,7 +14,7 @@ pub(super) struct OpenExercise {
     document: Handle,
     task: usize,
     /// Its runs when the moves were last compared.
-    tree: Rc<Tree>,
+    tree: Rc<BranchTree>,
     /// The student's commands in this tab. Only a change of them is stored, so that a tab which is
     /// idle or merely plays overwrites nobody's work.
     moves: Vec<(Moment, Command)>,

@@ -3,7 +3,7 @@
 
 use dynamo_core::wire;
 
-use super::attempt::{Attempt, Note};
+use super::attempt::{HomeworkAttempt, Note};
 use super::store::Store;
 use crate::course::results::Results;
 use crate::course::study::Study;
@@ -72,7 +72,7 @@ impl OldWork {
     }
 
     /// Adds it to an attempt, whose own results and notes come first.
-    fn add_to(&self, attempt: &mut Attempt, study: &Study) {
+    fn add_to(&self, attempt: &mut HomeworkAttempt, study: &Study) {
         if let Some(old) = self.results.as_ref().and_then(|json| Results::read(json, study)) {
             let merged = match attempt.results(study) {
                 Some(own) => old.after(own),
@@ -101,7 +101,7 @@ pub(super) fn results_of(store: &Store, lesson: &str) -> Option<String> {
 }
 
 /// Adds the work on the device to an attempt, and again whenever an earlier release has changed it.
-pub(super) fn from_device(store: &mut Store, attempt: &Attempt, study: &Study) {
+pub(super) fn from_device(store: &mut Store, attempt: &HomeworkAttempt, study: &Study) {
     let mut work = OldWork::read(store, Scope::Browser, "", study);
     work.results = results_of(store, &study.id);
     let mut attempt = store.latest(attempt);
@@ -118,7 +118,7 @@ pub(super) fn from_device(store: &mut Store, attempt: &Attempt, study: &Study) {
 pub(super) fn from_tab(
     store: &mut Store,
     prefix: &str,
-    attempt: &mut Attempt,
+    attempt: &mut HomeworkAttempt,
     study: &Study,
 ) -> bool {
     let mut work = OldWork::read(store, Scope::Tab, prefix, study);

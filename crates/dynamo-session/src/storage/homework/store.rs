@@ -4,7 +4,7 @@
 
 use std::collections::BTreeMap;
 
-use super::attempt::{ATTEMPT, Attempt, key_prefix};
+use super::attempt::{ATTEMPT, HomeworkAttempt, key_prefix};
 use crate::course::study::Study;
 use crate::storage::library::{Scope, Storage};
 
@@ -107,8 +107,8 @@ impl Store {
         }
     }
 
-    pub(crate) fn load(&self, key: &str) -> Option<Attempt> {
-        let read = |scope| serde_json::from_str::<Attempt>(&self.read(scope, key)?).ok();
+    pub(crate) fn load(&self, key: &str) -> Option<HomeworkAttempt> {
+        let read = |scope| serde_json::from_str::<HomeworkAttempt>(&self.read(scope, key)?).ok();
         match (read(Scope::Tab), read(Scope::Browser)) {
             // A duplicate of this tab has begun the graded work since.
             (Some(in_tab), Some(shared)) if in_tab.number.is_none() && shared.number.is_some() => {
@@ -120,12 +120,12 @@ impl Store {
     }
 
     /// The stored state of an attempt. It is empty if nothing is stored yet, or any more.
-    pub(crate) fn latest(&self, attempt: &Attempt) -> Attempt {
+    pub(crate) fn latest(&self, attempt: &HomeworkAttempt) -> HomeworkAttempt {
         self.load(&attempt.key()).unwrap_or_else(|| attempt.emptied())
     }
 
     /// Stores an attempt, and gives it its number once it has graded work.
-    pub(crate) fn save(&mut self, mut attempt: Attempt, study: &Study) {
+    pub(crate) fn save(&mut self, mut attempt: HomeworkAttempt, study: &Study) {
         if attempt.number.is_none() && !attempt.begun_tasks(study).is_empty() {
             attempt.number = Some(self.last_number(&attempt, study) + 1);
         }
@@ -139,23 +139,23 @@ impl Store {
         self.save_in_tab(&attempt);
     }
 
-    pub(crate) fn save_in_tab(&mut self, attempt: &Attempt) {
+    pub(crate) fn save_in_tab(&mut self, attempt: &HomeworkAttempt) {
         self.keep_in_tab(&attempt.key(), &serde_json::to_string(attempt).unwrap_or_default());
     }
 
-    fn last_number(&self, attempt: &Attempt, study: &Study) -> usize {
+    fn last_number(&self, attempt: &HomeworkAttempt, study: &Study) -> usize {
         let others = self.on_device(&key_prefix(study));
         let rivals = others.iter().filter(|other| other.is_at_same_assignment(attempt));
         rivals.filter_map(|other| other.number).max().unwrap_or(0)
     }
 
     /// The attempts on the device whose keys start with `prefix`.
-    pub(crate) fn on_device(&self, prefix: &str) -> Vec<Attempt> {
+    pub(crate) fn on_device(&self, prefix: &str) -> Vec<HomeworkAttempt> {
         self.names(Scope::Browser, prefix).iter().filter_map(|key| self.load(key)).collect()
     }
 
     /// Makes it this tab's attempt, so that a reload and Back ask nothing.
-    pub(crate) fn choose(&mut self, attempt: &Attempt) {
+    pub(crate) fn choose(&mut self, attempt: &HomeworkAttempt) {
         // The page's address gains the seed of a practice set, and an embed's does not.
         self.keep_in_tab(&format!("{CHOSEN}{}", attempt.lesson), &attempt.key());
         if !attempt.is_own() {

@@ -15,7 +15,7 @@ pub(crate) fn revision(text: &str) -> Revision {
 
 /// How a document opens.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kind {
+pub enum DocumentKind {
     /// In free play.
     Own,
     /// Like the example, link or file that it is a copy of.
@@ -24,7 +24,8 @@ pub enum Kind {
     Draft,
 }
 
-const KINDS: [(Kind, &str); 3] = [(Kind::Own, "own"), (Kind::Copy, "copy"), (Kind::Draft, "draft")];
+const KINDS: [(DocumentKind, &str); 3] =
+    [(DocumentKind::Own, "own"), (DocumentKind::Copy, "copy"), (DocumentKind::Draft, "draft")];
 
 /// A stored document.
 #[derive(Clone, Debug, PartialEq)]
@@ -34,7 +35,7 @@ pub struct Entry {
     /// When it was changed, in milliseconds since 1970, or 0 if that is unknown.
     pub changed: u64,
     /// How it opens.
-    pub kind: Kind,
+    pub kind: DocumentKind,
     /// Whether it has a text of the user's. Without one, it is an untitled run.
     pub is_kept: bool,
     /// Whether a further command extends its trunk, which a file does not say.
@@ -63,7 +64,7 @@ impl Entry {
         Entry {
             revision: revision(text),
             changed: 0,
-            kind: Kind::Copy,
+            kind: DocumentKind::Copy,
             is_kept: true,
             is_begun: false,
             title: "Unreadable document".into(),
@@ -110,7 +111,7 @@ impl Entry {
 
     /// The name of the branch that it opens at.
     pub fn shown_branch(&self) -> Option<String> {
-        if self.kind == Kind::Draft || !self.text.contains("\nbranch ") {
+        if self.kind == DocumentKind::Draft || !self.text.contains("\nbranch ") {
             return None;
         }
         let Ok(Content::Run(saved)) = self.content() else { return None };

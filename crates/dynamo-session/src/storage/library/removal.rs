@@ -3,7 +3,9 @@
 //! Every key of the form `KIND.ID` belongs to the document with that ID, so no list of kinds has to
 //! be kept complete.
 
-use super::{Library, Listed, Scope, Status, Version, belongs_to, holder_key, name, old_id};
+use super::{
+    DocumentStatus, Library, Listed, Scope, Version, belongs_to, holder_key, name, old_id,
+};
 
 /// A key that was removed, with its text.
 struct Removed {
@@ -75,7 +77,7 @@ impl Library {
     }
 
     /// Deletes documents in one step of Undo, which may make room for those that are not stored.
-    pub(crate) fn delete(&mut self, ids: &[String], status: Status) {
+    pub(crate) fn delete(&mut self, ids: &[String], status: DocumentStatus) {
         let names = self.storage.names(Scope::Browser);
         for id in ids {
             let Some(entry) = self.get(id) else { continue };
@@ -93,7 +95,7 @@ impl Library {
         let Some(Listed { id, status, .. }) = self.deleted.last().map(|it| it.row.clone()) else {
             return false;
         };
-        if status == Status::Cleared {
+        if status == DocumentStatus::Cleared {
             self.restore_cleared();
         } else {
             self.restore(&id);
@@ -104,7 +106,7 @@ impl Library {
     /// Restores the runs that were deleted together.
     pub(crate) fn restore_cleared(&mut self) {
         let rows = self.deleted.iter().map(|it| &it.row);
-        let cleared = rows.filter(|row| row.status == Status::Cleared);
+        let cleared = rows.filter(|row| row.status == DocumentStatus::Cleared);
         for id in cleared.map(|row| row.id.clone()).collect::<Vec<_>>() {
             self.restore(&id);
         }

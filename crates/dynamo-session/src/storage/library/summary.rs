@@ -1,14 +1,14 @@
 //! Makes the entry of a document: what the list says about it, and whether it has a text of the user's.
 
-use dynamo_explain::steps::{Step, lines};
+use dynamo_explain::steps::{RunStep, lines};
 use dynamo_lessons::{Act, Lesson};
 use dynamo_scene::stage::fitted;
-use dynamo_sim::history::{Place, Saved, Tree};
+use dynamo_sim::history::{BranchTree, Place, Saved};
 use dynamo_sim::script::OperationKind;
 use dynamo_sim::{Command, Script, Setup, english};
 
-use super::{Content, Entry, Kind, revision};
-use crate::course::outline::{Role, graded};
+use super::{Content, DocumentKind, Entry, revision};
+use crate::course::outline::{StepRole, graded};
 use crate::document::activity::Activity;
 use crate::session::Session;
 use crate::tour::chapter::free_play;
@@ -23,7 +23,7 @@ const NAMING_WIDTH: f64 = 14.0;
 const EMPTY: &str = "Empty cluster";
 
 /// Whether a run is as New cluster makes it, with any number of nodes.
-pub(crate) fn is_untouched(tree: &Tree) -> bool {
+pub(crate) fn is_untouched(tree: &BranchTree) -> bool {
     let script = tree.trunk();
     let has_content = !script.lines.is_empty() || !tree.branches().is_empty();
     let has_text = !script.about.is_empty() || !script.closing.is_empty();
@@ -54,7 +54,7 @@ fn details(kind: &str, counts: &[(usize, &str)]) -> String {
 fn labels(shared: &SharedRun) -> Vec<String> {
     let (run, mut key) = (shared.get(), None);
     let short = |text: &str| fitted(text, 1.0, NAMING_WIDTH);
-    let label = |step: &Step| {
+    let label = |step: &RunStep| {
         let mut label = step.label.clone();
         let first = lines(run.trace(), step).next().map(|it| &run.script().lines[it].command);
         if let Some(Command::Operation(it)) = first {
@@ -83,7 +83,7 @@ impl Entry {
         let items =
             if entry.text.contains(" part=") { session.outline().items } else { Vec::new() };
         let count = |role| items.iter().filter(|it| it.question.role == role).count();
-        let (predictions, exercises) = (count(Role::Predict), count(Role::Exercise));
+        let (predictions, exercises) = (count(StepRole::Predict), count(StepRole::Exercise));
         let questions = graded::read(document.tree.trunk()).len();
         let branches = document.tree.branches().len();
         let counts = [
@@ -127,7 +127,7 @@ impl Entry {
         let title =
             text.lines().take(2).find_map(|it| it.strip_prefix("# ")).unwrap_or("Untitled").into();
         Entry {
-            kind: Kind::Draft,
+            kind: DocumentKind::Draft,
             title,
             details: "Draft, not applied".into(),
             ..Entry::unreadable(text)
@@ -157,7 +157,7 @@ impl Entry {
         Entry {
             title,
             changed: 0,
-            kind: if is_own { Kind::Own } else { Kind::Copy },
+            kind: if is_own { DocumentKind::Own } else { DocumentKind::Copy },
             is_kept: activity.has_own_text(&saved.tree),
             is_begun: is_own || saved.tree.is_begun(),
             remark: String::new(),

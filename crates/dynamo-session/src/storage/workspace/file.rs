@@ -6,7 +6,7 @@ use dynamo_sim::transcript::RULE;
 use super::Workspace;
 use crate::document::activity::Activity;
 use crate::session::{Action, Navigate, Select, Session};
-use crate::storage::library::{Entry, Kind};
+use crate::storage::library::{DocumentKind, Entry};
 
 /// Every release ignores it: as a comment in Markdown, and below the rule in a script.
 const MARK: &str = "\n<!-- editable -->";
@@ -29,7 +29,7 @@ pub fn of_session(session: &Session) -> String {
 
 /// The file of a stored document, even if it cannot be read.
 pub fn of_entry(entry: &Entry) -> String {
-    let is_authored = entry.is_kept && entry.kind != Kind::Draft && entry.content().is_ok();
+    let is_authored = entry.is_kept && entry.kind != DocumentKind::Draft && entry.content().is_ok();
     if is_authored { marked(&entry.text) } else { entry.text.clone() }
 }
 
@@ -41,7 +41,7 @@ impl Workspace {
             return session.reduce(show);
         }
         let (revision, mut all) = (Entry::of_file(text).revision, self.library.list());
-        all.retain(|it| !it.status.is_deleted() && it.entry.kind != Kind::Draft);
+        all.retain(|it| !it.status.is_deleted() && it.entry.kind != DocumentKind::Draft);
         if let Some(same) = all.iter().find(|it| it.entry.revision == revision) {
             return self.open(session, &same.id).with_questions_shown();
         }

@@ -1,7 +1,7 @@
 //! Imports what earlier releases have stored. Their keys stay, because release directories share the
 //! origin. For the same reason, today's keys have other names: those releases would overwrite them.
 
-use dynamo_sim::history::{Saved, Tree};
+use dynamo_sim::history::{BranchTree, Saved};
 
 use super::draft::DRAFT;
 use super::labels::OF_SHOWN;
@@ -35,7 +35,7 @@ fn is_work(hash: &str, text: &str) -> bool {
         (Some(Ok(Route::Free | Route::Page(_) | Route::Example(..))), _) => None,
         _ => return false,
     };
-    given.map(Tree::new) != Some(saved.tree)
+    given.map(BranchTree::new) != Some(saved.tree)
 }
 
 /// Whether it is an untouched cluster. Those of earlier releases have fewer settings than today's,

@@ -1,16 +1,16 @@
 //! What a fault, or the end of one, means for the key.
 
 use dynamo_analysis::replicas::merged;
-use dynamo_explain::steps::{Step, Subject, Tampering};
+use dynamo_explain::steps::{RunStep, StepSubject, Tampering};
 use dynamo_sim::english;
 
 use super::{Insight, Scene};
 
 /// The result of a command, unless [`state`] says all.
-pub(super) fn of(scene: &Scene<'_>, step: &Step) -> Option<Insight> {
+pub(super) fn of(scene: &Scene<'_>, step: &RunStep) -> Option<Insight> {
     let view = scene.view;
     match step.subject {
-        Subject::Restart | Subject::Wipe => {
+        StepSubject::Restart | StepSubject::Wipe => {
             let node = *step.nodes.iter().find(|it| view.nodes[*it].is_up())?;
             let is_hinted =
                 view.nodes.values().any(|it| it.hints().any(|(owner, ..)| owner == node));
@@ -29,14 +29,16 @@ pub(super) fn of(scene: &Scene<'_>, step: &Step) -> Option<Insight> {
                 ),
             })
         }
-        Subject::Message(Tampering::Release, _) if state(scene).is_none() => Some(Insight::new(
-            match view.flights.values().any(|it| it.message.as_write().is_some()) {
-                true => "The slow message is released",
-                false => "The slow message has arrived",
-            },
-            "A message can take any time. Replicas agree once all have arrived, which is called *eventual consistency*.",
-        )),
-        Subject::Heal if scene.down().is_empty() => {
+        StepSubject::Message(Tampering::Release, _) if state(scene).is_none() => {
+            Some(Insight::new(
+                match view.flights.values().any(|it| it.message.as_write().is_some()) {
+                    true => "The slow message is released",
+                    false => "The slow message has arrived",
+                },
+                "A message can take any time. Replicas agree once all have arrived, which is called *eventual consistency*.",
+            ))
+        }
+        StepSubject::Heal if scene.down().is_empty() => {
             Some(Insight::new("The network is whole again", "Every node can reach every other."))
         }
         _ => None,

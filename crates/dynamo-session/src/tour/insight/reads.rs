@@ -3,7 +3,7 @@
 use dynamo_analysis::quorums::counted;
 use dynamo_check::audit::Anomaly;
 use dynamo_core::RequestId;
-use dynamo_explain::steps::{Step, Subject};
+use dynamo_explain::steps::{RunStep, StepSubject};
 use dynamo_sim::hold;
 use dynamo_sim::trace::Ended;
 use dynamo_sim::view::RequestView;
@@ -134,13 +134,13 @@ fn concurrent(scene: &Scene<'_>, puts: &[RequestId]) -> Insight {
     Insight::new("Neither version is the newer one", text)
 }
 
-pub(super) fn repair(scene: &Scene<'_>, step: &Step) -> Option<Insight> {
+pub(super) fn repair(scene: &Scene<'_>, step: &RunStep) -> Option<Insight> {
     Some(match step.subject {
-        Subject::ReadRepair => Insight::new(
+        StepSubject::ReadRepair => Insight::new(
             format!("A get repaired {}", scene.names(&step.nodes)),
             "The coordinator of a get compares all replies, and sends the latest version to any replica that lacks it. This *read repair* reaches only keys that somebody reads.",
         ),
-        Subject::TreesDiffer | Subject::AntiEntropy => Insight::new(
+        StepSubject::TreesDiffer | StepSubject::AntiEntropy => Insight::new(
             "A few hashes find the stale key",
             "In a *Merkle tree*, each hash is a fingerprint of all keys below it. Replicas compare hashes from the root down, following only those that differ. An operator or a timer starts this *anti-entropy*, which needs no reader.",
         ),

@@ -5,7 +5,7 @@ use dynamo_analysis::replicas::merged;
 use dynamo_core::effect::Refusal;
 use dynamo_core::{Endpoint, NodeId, RequestId, Strictness};
 use dynamo_explain::phrases::length;
-use dynamo_explain::steps::Step;
+use dynamo_explain::steps::RunStep;
 use dynamo_sim::trace::{Access, Ended};
 use dynamo_sim::view::RequestView;
 use dynamo_sim::{english, hold};
@@ -292,7 +292,7 @@ pub(super) fn discarded(scene: &Scene<'_>) -> Option<Insight> {
     Some(Insight::new(heading, text))
 }
 
-pub(super) fn handoff(scene: &Scene<'_>, step: &Step) -> Option<Insight> {
+pub(super) fn handoff(scene: &Scene<'_>, step: &RunStep) -> Option<Insight> {
     let latest = merged(scene.view, scene.key);
     let latest: Vec<RequestId> = latest.siblings().map(|(_, it)| it.request).collect();
     let mut owners =

@@ -5,7 +5,7 @@ use dynamo_core::{Change, NodeId, Strategy};
 use dynamo_sim::Command;
 
 use super::facts::Facts;
-use super::{C1, Mechanism, Step, Suggestion, get, put, restart};
+use super::{C1, Mechanism, Suggestion, TourStep, get, put, restart};
 use crate::commands::presets::Preset;
 use crate::tour::prediction::Prediction;
 
@@ -14,7 +14,7 @@ const KEYS: u16 = 96;
 const TOKENS: u16 = 32;
 
 fn preset(label: impl Into<String>, question: &'static str, preset: Preset) -> Option<Suggestion> {
-    Some(Suggestion::with(label, question, Step::Preset(preset)))
+    Some(Suggestion::with(label, question, TourStep::Preset(preset)))
 }
 
 /// How many membership changes of a kind the script has.
@@ -40,7 +40,7 @@ pub(super) fn scaling(facts: &Facts) -> Option<Suggestion> {
         _ if view.minted.len() < KEYS.into() => Some(Suggestion::with(
             format!("add {KEYS} keys"),
             "Which node stores which key?",
-            Step::AddKeys(KEYS),
+            TourStep::AddKeys(KEYS),
         )),
         _ if changes(facts, |it| matches!(it, Change::Join(_))) == 0 => {
             Some(preset("add a node", "", Preset::AddNode)?.asking(Some(Prediction::Moved)))

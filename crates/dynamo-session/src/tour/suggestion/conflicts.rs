@@ -6,7 +6,7 @@ use dynamo_sim::Command;
 use dynamo_sim::script::{OperationKind, Setting};
 
 use super::facts::Facts;
-use super::{C1, Mechanism, Step, Suggestion, get, put, request, sloppy_quorum, write};
+use super::{C1, Mechanism, Suggestion, TourStep, get, put, request, sloppy_quorum, write};
 use crate::commands::presets::partition::{self, CLIENTS};
 use crate::commands::proposal;
 use crate::tour::chapter::Chapter;
@@ -22,7 +22,11 @@ pub(super) fn opening(facts: &Facts) -> Option<Suggestion> {
     let is_due =
         facts.view.minted.is_empty() && facts.view.settings.strictness == Strictness::Sloppy;
     is_due.then(|| {
-        Suggestion::with("fill the basket", "What if two clients share a basket?", Step::Do(stages))
+        Suggestion::with(
+            "fill the basket",
+            "What if two clients share a basket?",
+            TourStep::Do(stages),
+        )
     })
 }
 
@@ -33,7 +37,7 @@ pub(super) fn split(facts: &Facts) -> Option<Suggestion> {
             return Some(get(facts, CLIENTS[1], "Is that the basket that c2 wanted?"));
         }
         let question = "Why not simply keep the later write?";
-        let step = Suggestion::with("replay with timestamps", question, Step::Timestamps);
+        let step = Suggestion::with("replay with timestamps", question, TourStep::Timestamps);
         return (facts.view.settings.config.versions != Versioning::Newest).then_some(step);
     }
     let cut = partition::cut(facts.view, facts.key).ok()?;

@@ -7,7 +7,7 @@ use dynamo_sim::trace::EventId;
 use dynamo_sim::{Command, hold};
 
 use super::facts::Facts;
-use super::{CLIENTS, Mechanism, Step, Suggestion, request};
+use super::{CLIENTS, Mechanism, Suggestion, TourStep, request};
 use crate::tour::prediction::Prediction;
 use crate::trace::hold::overtaking_get;
 
@@ -22,17 +22,17 @@ pub(super) fn scene(facts: &Facts) -> Option<Suggestion> {
     }
     if facts.commands(&|it| matches!(it, Command::Set(Setting::W(_)))) == 0 {
         let question = "How much faster is a put that waits for only one?";
-        return Some(Suggestion::with("put with R = 1 and W = 1", question, Step::Race));
+        return Some(Suggestion::with("put with R = 1 and W = 1", question, TourStep::Race));
     }
     Some(if r + w <= n {
         let question = "What if put and get each wait for two?";
-        Suggestion::with("repeat with R = 2 and W = 2", question, Step::Repeat)
+        Suggestion::with("repeat with R = 2 and W = 2", question, TourStep::Repeat)
             .showing(Mechanism::Overlap)
     } else {
         Suggestion::with(
             "start over with n3 down",
             "What if a strict put needs W = 3, and gets two?",
-            Step::TimeOut,
+            TourStep::TimeOut,
         )
     })
 }

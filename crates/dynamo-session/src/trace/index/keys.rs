@@ -59,22 +59,22 @@ impl Reader<'_> {
     fn fact_key(&self, fact: &Fact) -> Option<Key> {
         match fact {
             Fact::Coordinates { key, .. }
-            | Fact::LeavesBehind { key, .. }
+            | Fact::WriteMissed { key, .. }
             | Fact::HintKept { key, .. }
-            | Fact::HintOffered { key, .. }
+            | Fact::HintSent { key, .. }
             | Fact::HintDelivered { key, .. }
-            | Fact::HintForgotten { key, .. }
-            | Fact::HintGrew { key, .. }
-            | Fact::TombstoneStays { key, .. }
-            | Fact::TombstoneReaped { key }
+            | Fact::HintDeleted { key, .. }
+            | Fact::HintUpdated { key, .. }
+            | Fact::TombstoneRetained { key, .. }
+            | Fact::TombstoneCollected { key }
             | Fact::ReadRepair { key, .. }
             | Fact::KeyRepaired { key, .. }
-            | Fact::NotMine { key, .. }
+            | Fact::NotAReplica { key, .. }
             | Fact::Discards { key }
             | Fact::ReplicaDropped { key }
             | Fact::HintRerouted { key, .. } => Some(key.clone()),
-            Fact::SeemsDown { because, .. } => self.subject_key(because),
-            Fact::SectorBroken { slot } => Some(slot.key.clone()),
+            Fact::Suspected { because, .. } => self.subject_key(because),
+            Fact::SectorCorrupted { slot } => Some(slot.key.clone()),
             _ => self.request_key(&request_of(fact)?),
         }
     }
@@ -83,26 +83,26 @@ impl Reader<'_> {
 /// The request that a protocol event is about.
 pub(crate) fn request_of(fact: &Fact) -> Option<RequestId> {
     match fact {
-        Fact::HandsOn { request, .. }
-        | Fact::KnowsAlready { request }
-        | Fact::Refuses { request, .. }
+        Fact::Forwarded { request, .. }
+        | Fact::DuplicateIgnored { request }
+        | Fact::RequestRejected { request, .. }
         | Fact::QuorumMet { request, .. }
         | Fact::QuorumMissed { request, .. }
-        | Fact::LateAnswer { request, .. }
-        | Fact::StandsIn { request, .. }
-        | Fact::Chooses { request, .. }
-        | Fact::Drives { request, .. }
-        | Fact::AnswersAgain { request }
-        | Fact::NothingThere { request, .. }
-        | Fact::OutOfReach { request, .. }
+        | Fact::LateResponse { request, .. }
+        | Fact::FallbackChosen { request, .. }
+        | Fact::CoordinatorChosen { request, .. }
+        | Fact::ClientRouted { request, .. }
+        | Fact::ResponseResent { request }
+        | Fact::NotFound { request, .. }
+        | Fact::QuorumUnreachable { request, .. }
         | Fact::Conflict { request, .. }
         | Fact::Coordinates { request, .. }
-        | Fact::LeavesBehind { request, .. }
+        | Fact::WriteMissed { request, .. }
         | Fact::ReadRepair { request, .. }
-        | Fact::AsksDurably { request, .. }
+        | Fact::DurableWriteRequested { request, .. }
         | Fact::ClockTruncated { request, .. }
-        | Fact::Overruled { request }
-        | Fact::SeemsDown { because: Subject::Request(request), .. } => Some(*request),
+        | Fact::WriteDiscarded { request }
+        | Fact::Suspected { because: Subject::Request(request), .. } => Some(*request),
         _ => None,
     }
 }

@@ -4,7 +4,7 @@ use dynamo_scene::shape::{Anchor, Item, Point, Shape};
 use dynamo_scene::stage::text_width;
 use dynamo_scene::svg;
 use dynamo_session::session::Session;
-use dynamo_session::shown::sight::Sight;
+use dynamo_session::shown::ring_data::RingData;
 use dynamo_sim::View;
 use dynamo_sim::trace::EventId;
 
@@ -50,7 +50,7 @@ fn outside(tile: &Item, at: Point) -> f64 {
 }
 
 /// The tiles of the sender and the receiver of the message behind a shape.
-fn ends(sight: &Sight, item: &Item) -> Option<[String; 2]> {
+fn ends(sight: &RingData, item: &Item) -> Option<[String; 2]> {
     let (parts, run) = (item.id.split('.').collect::<Vec<_>>(), sight.run.get());
     let mut ends = match parts[..] {
         [_, "link", from, to, ..] | ["transfer", from, to] => [from, to].map(String::from),
@@ -71,7 +71,7 @@ fn name(tile: &Item) -> String {
     tile.id.split('.').nth(1).expect("a name").into()
 }
 
-pub fn faults(sight: &Sight, picture: &Picture) -> Vec<String> {
+pub fn faults(sight: &RingData, picture: &Picture) -> Vec<String> {
     let of = |classes: &[&str]| -> Vec<&Item> {
         picture.items.iter().filter(|it| classes.iter().any(|class| has(it, class))).collect()
     };
@@ -168,7 +168,7 @@ fn check_tiles(view: &View, picture: &Picture, faults: &mut Vec<String>) {
 
 /// The faults of the picture after a click, on a laptop and a phone. Panics if it is untrue.
 pub fn faults_after(visit: &Visit<'_>) -> Vec<String> {
-    let sight = Sight { pick: None, ..Sight::of(visit.session, visit.session.playhead()) };
+    let sight = RingData { pick: None, ..RingData::of(visit.session, visit.session.playhead()) };
     let mut all = Vec::new();
     for size in [SIZES[0], SIZES[3]] {
         let picture = check_at(visit.session, &sight.view, size);
@@ -183,7 +183,7 @@ pub fn faults_after(visit: &Visit<'_>) -> Vec<String> {
 }
 
 /// Saves a picture with its script, if `STATES` names a folder.
-pub fn save(session: &Session, sight: &Sight, picture: &Picture, name: &str, verdict: &str) {
+pub fn save(session: &Session, sight: &RingData, picture: &Picture, name: &str, verdict: &str) {
     let Ok(folder) = std::env::var("STATES") else { return };
     let (script, time) = (session.document.run.get().script().to_string(), sight.view.moment.time);
     let shapes: String = picture.items.iter().map(svg::element).collect();

@@ -51,7 +51,7 @@ pub fn events(before: &Session, rest: &Session) -> Events {
         .count();
     for (_, record) in records() {
         match &record.event {
-            TraceEvent::Noted { fact: Fact::HandsOn { .. }, .. } => events.is_forwarded = true,
+            TraceEvent::Noted { fact: Fact::Forwarded { .. }, .. } => events.is_forwarded = true,
             TraceEvent::MessageSent { message, due, .. } => {
                 events.flights.push(record.moment.time..*due);
                 if *due <= rest.playhead().time && is_featured(message, &view, events.requests > 2)

@@ -2,7 +2,7 @@
 
 use dynamo_core::Shared;
 
-use super::{Place, Tree, moment};
+use super::{BranchTree, Place, moment};
 use crate::script::{Line, Script, Trigger};
 use crate::time::Moment;
 
@@ -18,10 +18,10 @@ fn split(script: &Script) -> (Vec<Line>, Vec<Line>) {
     (timed, conditional)
 }
 
-impl Tree {
+impl BranchTree {
     /// The tree in which one run has this script, and where that run is now. The title, the setup
     /// and the end apply to all runs. `None` if a `when` line differs, which branches can only share.
-    pub fn rewritten(&self, place: Place, script: Script) -> Option<(Tree, Place)> {
+    pub fn rewritten(&self, place: Place, script: Script) -> Option<(BranchTree, Place)> {
         let (old, (wanted, conditional)) = (self.script(place), split(&script));
         if !self.branches.is_empty() && conditional != split(&old).1 {
             return None;

@@ -1,6 +1,6 @@
 //! A hit of the search: where it is, what it quotes, and the link that opens it.
 
-use dynamo_lessons::practice::{Kind, Set};
+use dynamo_lessons::practice::{PracticeSet, ProblemKind};
 use dynamo_session::address;
 use dynamo_session::course::search::{Hit, Piece, Place};
 use dynamo_session::document::route::Route;
@@ -66,8 +66,9 @@ fn link(dispatch: &Dispatch, hit: &Hit, content: Html) -> Html {
     link.draw("hit", None, content)
 }
 
-fn problems_of(kind: Kind) -> Set {
-    let empty = Kind::ALL.iter().fold(Set::default(), |set, other| set.with(*other, 0));
+fn problems_of(kind: ProblemKind) -> PracticeSet {
+    let empty =
+        ProblemKind::ALL.iter().fold(PracticeSet::default(), |set, other| set.with(*other, 0));
     empty.with(kind, PROBLEMS)
 }
 

@@ -45,7 +45,7 @@ pub(crate) fn beliefs(shown: &Shown, dispatch: &Dispatch, id: NodeId, node: &Nod
     html! {
         <section class="beliefs">
             { tag::heading(format!("What {name} believes")) }
-            { tag::button("link", label, dispatch.callback::<MouseEvent>(Select::Eyes(eyes))) }
+            { tag::button("link", label, dispatch.callback::<MouseEvent>(Select::Belief(eyes))) }
             { list(rows) }
         </section>
     }

@@ -1,6 +1,6 @@
 //! "Choose N, R and W": the fields. Requirements come first, then the cluster.
 
-use dynamo_lab::tune::{Input, Scenario, System};
+use dynamo_lab::tune::{Scenario, System, TuneInput};
 use dynamo_sim::english;
 use yew::prelude::*;
 
@@ -18,10 +18,10 @@ const REQUIREMENTS: [(&str, &str); 4] = [
 ];
 
 pub(super) fn fields(state: &State, store: &Store) -> Html {
-    let fields = |inputs: &[Input]| -> Html {
+    let fields = |inputs: &[TuneInput]| -> Html {
         inputs.iter().filter(|it| state.has(**it)).map(|it| field(*it, state, store)).collect()
     };
-    let has_centres = state.has(Input::Delay);
+    let has_centres = state.has(TuneInput::Delay);
     let requirements = REQUIREMENTS.iter().filter(|it| has_centres || it.0 != REQUIREMENTS[1].0);
     let measure = store.clone();
     let on_choose = move |text| measure.change(|it| it.choose_latencies(text));
@@ -36,16 +36,16 @@ pub(super) fn fields(state: &State, store: &Store) -> Html {
             <fieldset class="tune-fields">
                 <legend>{ "What must hold" }</legend>
                 <div class="is-wide">{ for requirements.map(|it| requirement(it.0, it.1, state, store)) }</div>
-                { fields(&[Input::Failure, Input::Target, Input::Percentile]) }
+                { fields(&[TuneInput::Failure, TuneInput::Target, TuneInput::Percentile]) }
             </fieldset>
             <details open={state.is_unfolded}>
-                <summary>{ "Your cluster" }<span>{ format!(": {}", english::counted(state.texts[Input::Nodes as usize].parse::<u16>().unwrap_or(0), "node")) }</span></summary>
+                <summary>{ "Your cluster" }<span>{ format!(": {}", english::counted(state.texts[TuneInput::Nodes as usize].parse::<u16>().unwrap_or(0), "node")) }</span></summary>
                 <div class="tune-fields">
-                    { fields(&[Input::System, Input::Reads, Input::Nodes, Input::DataCentres, Input::Delay]) }
+                    { fields(&[TuneInput::System, TuneInput::Reads, TuneInput::Nodes, TuneInput::DataCentres, TuneInput::Delay]) }
                     { kind.around(html! {
                         <Choice id="tune-latencies" of={LATENCIES.to_vec()} now={LATENCIES[usize::from(state.is_measured)].0} {on_choose} />
                     }) }
-                    { fields(&[Input::Median, Input::P99, Input::Disk, Input::WriteMedian, Input::WriteP99, Input::MeasuredAt]) }
+                    { fields(&[TuneInput::Median, TuneInput::P99, TuneInput::Disk, TuneInput::WriteMedian, TuneInput::WriteP99, TuneInput::MeasuredAt]) }
                 </div>
             </details>
         </>
@@ -53,7 +53,7 @@ pub(super) fn fields(state: &State, store: &Store) -> Html {
 }
 
 fn requirement(name: &'static str, label: &'static str, state: &State, store: &Store) -> Html {
-    let names: Vec<&str> = state.texts[Input::Require as usize].split(',').collect();
+    let names: Vec<&str> = state.texts[TuneInput::Require as usize].split(',').collect();
     let (fresh, everywhere) = (REQUIREMENTS[0].0, REQUIREMENTS[1].0);
     let has = |it: &str| names.contains(&it) || it == fresh && names.contains(&everywhere);
     let checked = has(name);
@@ -63,31 +63,31 @@ fn requirement(name: &'static str, label: &'static str, state: &State, store: &S
     };
     let next = REQUIREMENTS.iter().map(|it| it.0).filter(stays).collect::<Vec<_>>().join(",");
     let (next, store) = (if next.is_empty() { "none".into() } else { next }, store.clone());
-    let onchange = move |_| store.change(|it| it.choose(Input::Require, next.clone()));
+    let onchange = move |_| store.change(|it| it.choose(TuneInput::Require, next.clone()));
     html! { <label key={name} class="check"><input type="checkbox" {checked} {onchange} />{ label }</label> }
 }
 
-fn field(input: Input, state: &State, store: &Store) -> Html {
+fn field(input: TuneInput, state: &State, store: &Store) -> Html {
     let (id, now, store) = (id(input), state.texts[input as usize].clone(), store.clone());
     let is_wrong = state.error.as_ref().is_some_and(|(wrong, _)| *wrong == input);
     let of: Vec<_> = match input {
-        Input::Failure => Scenario::ALL.iter().map(|it| (it.1, it.2)).collect(),
-        Input::Percentile => PERCENTILES.into(),
-        Input::System => System::ALL.into(),
+        TuneInput::Failure => Scenario::ALL.iter().map(|it| (it.1, it.2)).collect(),
+        TuneInput::Percentile => PERCENTILES.into(),
+        TuneInput::System => System::ALL.into(),
         _ => Vec::new(),
     };
     let label = match input {
-        Input::Median if state.is_measured => "Read p50 (ms)",
-        Input::P99 if state.is_measured => "Read p99 (ms)",
-        _ => Input::ALL[input as usize].2,
+        TuneInput::Median if state.is_measured => "Read p50 (ms)",
+        TuneInput::P99 if state.is_measured => "Read p99 (ms)",
+        _ => TuneInput::ALL[input as usize].2,
     };
     // The error is below all fields, which are too narrow for it.
     let class = if is_wrong { "is-wrong" } else { "" };
     Field { id: &id, label, class, ..Field::default() }.around(match of.is_empty() {
         false => html! { <Choice id={id.clone()} {of} {now} on_choose={move |text| store.change(|it| it.choose(input, text))} /> },
         true => html! {
-            <input id={id.clone()} class="input" inputmode={(input != Input::MeasuredAt).then_some("decimal")} autocomplete="off" autocapitalize="none" autocorrect="off" value={now}
-                placeholder={matches!(input, Input::WriteMedian | Input::WriteP99).then_some("optional")}
+            <input id={id.clone()} class="input" inputmode={(input != TuneInput::MeasuredAt).then_some("decimal")} autocomplete="off" autocapitalize="none" autocorrect="off" value={now}
+                placeholder={matches!(input, TuneInput::WriteMedian | TuneInput::WriteP99).then_some("optional")}
                 aria-invalid={is_wrong.then_some("true")} aria-describedby={is_wrong.then_some("tune-error")}
                 oninput={on_edit(input, store)} />
         },
@@ -95,7 +95,7 @@ fn field(input: Input, state: &State, store: &Store) -> Html {
 }
 
 /// Typing waits for Update. A text that a reload restores is no typing, and gets its answer at once.
-fn on_edit(input: Input, store: Store) -> Callback<InputEvent> {
+fn on_edit(input: TuneInput, store: Store) -> Callback<InputEvent> {
     Callback::from(move |event: InputEvent| {
         store.change(|state| {
             state.edit(input, typed(&event));

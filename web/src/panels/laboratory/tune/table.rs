@@ -1,6 +1,6 @@
 //! "Choose N, R and W": the sortable table of all configurations.
 
-use dynamo_lab::tune::{Figure, Figures, Input, Row, Tuning, Verdict};
+use dynamo_lab::tune::{Figure, Figures, Rating, Row, TuneInput, Tuning};
 use itertools::Itertools;
 
 use crate::kit::prelude::*;
@@ -12,7 +12,7 @@ const CONFIGURATION: usize = 1;
 
 /// `order` is twice the sorted column, plus one if it is descending.
 pub(crate) fn table(tuning: &Tuning, order: &UseStateHandle<usize>, opener: &Opener) -> Html {
-    let percentile = tuning.inputs().text(Input::Percentile);
+    let percentile = tuning.inputs().text(TuneInput::Percentile);
     let (read, write) = (format!("Read p{percentile}"), format!("Write p{percentile}"));
     let titles = [
         "Configuration",
@@ -40,7 +40,7 @@ pub(crate) fn table(tuning: &Tuning, order: &UseStateHandle<usize>, opener: &Ope
             (opener.clone(), trial.result.run.clone(), trial.example, name.clone());
         let onclick = move |_| example.into_iter().for_each(|it| opener(&run, it, &title));
         html! {
-            <tbody key={&*name} class={(row.verdict == Verdict::Recommended).then_some("is-best")}>
+            <tbody key={&*name} class={(row.verdict == Rating::Recommended).then_some("is-best")}>
                 <tr>
                     <th scope="row">
                         <button type="button" class="link" title={format!("{name}: open an example run")} disabled={example.is_none()} {onclick}>{ &name }</button>

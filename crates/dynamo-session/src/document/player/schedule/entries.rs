@@ -1,7 +1,7 @@
 //! Where captions appear, and what they describe.
 
 use dynamo_core::Duration;
-use dynamo_explain::steps::{End, Kind, Plot, Steps};
+use dynamo_explain::steps::{End, Plot, StepKind, Steps};
 use dynamo_sim::Moment;
 use dynamo_sim::trace::EventId;
 
@@ -84,8 +84,8 @@ fn is_drawn(showing: &Showing<'_>, record: Option<EventId>) -> bool {
     showing.watched.mode == Mode::Key
         && !ending.is_some_and(|ending| matches!(ending.end, End::Repaired { .. }))
         && record.and_then(|record| steps.step_of(record)).is_none_or(|step| match step.kind {
-            Kind::Comparison => false,
-            Kind::Repair => !showing.is_action && Some(step.record) == record,
+            StepKind::Comparison => false,
+            StepKind::Repair => !showing.is_action && Some(step.record) == record,
             _ => true,
         })
 }
@@ -97,8 +97,8 @@ fn results<'a>(showing: &Showing<'_>) -> Vec<Entry<'a>> {
     }
     let ended = steps.all()[steps.over(showing.start)..steps.over(showing.end)].iter();
     let visible = ended.filter(|step| match step.kind {
-        Kind::Command | Kind::Comparison => false,
-        Kind::Gossip => mode == Mode::Gossip,
+        StepKind::Command | StepKind::Comparison => false,
+        StepKind::Gossip => mode == Mode::Gossip,
         _ => true,
     });
     visible
@@ -140,5 +140,7 @@ fn cues<'a>(showing: &Showing<'_>) -> Vec<Entry<'a>> {
 
 /// Whether a record is the last that a step has to tell.
 pub(crate) fn ends_step(steps: &Steps, record: EventId) -> bool {
-    steps.step_of(record).is_some_and(|step| step.record == record || step.kind == Kind::Command)
+    steps
+        .step_of(record)
+        .is_some_and(|step| step.record == record || step.kind == StepKind::Command)
 }

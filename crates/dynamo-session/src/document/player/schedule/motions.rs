@@ -2,7 +2,7 @@
 
 use dynamo_core::id::Subject;
 use dynamo_core::{Fact, Message};
-use dynamo_explain::steps::{Kind, Plot, Steps};
+use dynamo_explain::steps::{Plot, StepKind, Steps};
 use dynamo_sim::trace::EventId;
 use dynamo_sim::{Moment, Time, TraceEvent, hold};
 
@@ -102,9 +102,10 @@ impl Motions {
                 TraceEvent::MessageArrived { sent } | TraceEvent::MessageLost { sent, .. } => {
                     flights.push((sent, record.moment.time));
                 }
-                TraceEvent::Noted { fact: Fact::HandsOn { .. } | Fact::Chooses { .. }, .. } => {
-                    self.detours = 1
-                }
+                TraceEvent::Noted {
+                    fact: Fact::Forwarded { .. } | Fact::CoordinatorChosen { .. },
+                    ..
+                } => self.detours = 1,
                 _ => {}
             }
         });
@@ -200,7 +201,7 @@ fn is_followed(steps: &Steps, sent: Moment, message: &Message) -> bool {
             |passage| matches!(&passage.plot, Plot::HintWaits { wait, .. } if wait.due <= sent.time),
         ),
         Message::Compare(_) | Message::Hashes(_) => (steps.all().get(steps.over(sent)))
-            .is_some_and(|step| step.kind == Kind::Comparison && step.start <= sent),
+            .is_some_and(|step| step.kind == StepKind::Comparison && step.start <= sent),
         Message::Mend(_) => true,
         _ => !message.is_background(),
     }
@@ -212,5 +213,5 @@ fn leads_to_repair(steps: &Steps, sent: Moment, message: &Message) -> bool {
         return false;
     };
     let mut later = steps.all()[steps.over(sent)..].iter();
-    later.any(|step| step.kind == Kind::ReadRepair && step.requests.contains(&get))
+    later.any(|step| step.kind == StepKind::ReadRepair && step.requests.contains(&get))
 }

@@ -1,6 +1,6 @@
 //! In Gossip: the hops of a membership change, and the messages that change what a node believes.
 
-use dynamo_analysis::overview::{Hop, Rumour};
+use dynamo_analysis::overview::{GossipHop, Rumour};
 use dynamo_explain::phrases::Names;
 
 use super::{Feature, Flight, Highlight, Showing};
@@ -11,7 +11,7 @@ const MOST_NAMED: usize = 8;
 
 /// One highlight for each group of overlapping hops that the stage draws.
 pub(crate) fn hops(showing: &Showing<'_>, run: &SharedRun) -> Vec<Highlight> {
-    let mut in_order: Vec<Hop> = Vec::new();
+    let mut in_order: Vec<GossipHop> = Vec::new();
     for hop in run.index().chronicle.hops() {
         if showing.start < hop.end && hop.end <= showing.end {
             in_order.push(*hop);
@@ -31,13 +31,13 @@ pub(crate) fn hops(showing: &Showing<'_>, run: &SharedRun) -> Vec<Highlight> {
             };
         let feature = if hop.is_lost { Feature::LostHop } else { Feature::Hop };
         if earlier >= MOST_NAMED {
-            all.push(Highlight::new(hop.start, hop.end.time, feature, Hop::MANY.into()));
+            all.push(Highlight::new(hop.start, hop.end.time, feature, GossipHop::MANY.into()));
             continue;
         }
         if let Some(last) = all.last_mut().filter(|last| last.contains(hop.start.time)) {
             group.push(hop);
             last.add(hop.start.time, hop.end.time, feature);
-            last.text = format!("{origin}{}", Hop::caption(view, &group));
+            last.text = format!("{origin}{}", GossipHop::caption(view, &group));
             continue;
         }
         // Nothing moves when the first node is told, so that has no beat of its own.
@@ -48,7 +48,7 @@ pub(crate) fn hops(showing: &Showing<'_>, run: &SharedRun) -> Vec<Highlight> {
             _ => String::new(),
         };
         group = vec![hop];
-        let text = format!("{origin}{}", Hop::caption(view, &group));
+        let text = format!("{origin}{}", GossipHop::caption(view, &group));
         all.push(Highlight::new(hop.start, hop.end.time, feature, text));
     }
     all

@@ -5,7 +5,7 @@ use dynamo_analysis::overview::is_new_to;
 use dynamo_core::Endpoint;
 use dynamo_core::id::Subject;
 use dynamo_explain::phrases::overview::news;
-use dynamo_explain::steps::Kind;
+use dynamo_explain::steps::StepKind;
 
 use super::super::features::feature;
 use super::{Feature, Flight, Highlight, Showing, is_left_to_trees};
@@ -62,6 +62,6 @@ fn is_in_batch(run: &SharedRun, subject: &Subject) -> bool {
     let Subject::Request(request) = subject else { return false };
     let steps = run.index().steps.all().iter().rev();
     let mut batches =
-        steps.filter(|step| step.kind == Kind::Request && step.requests.len() >= BATCH);
+        steps.filter(|step| step.kind == StepKind::Request && step.requests.len() >= BATCH);
     !run.index().is_scripted(*request) || batches.any(|step| step.requests.contains(request))
 }

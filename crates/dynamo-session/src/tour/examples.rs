@@ -1,4 +1,4 @@
-//! The examples. Their scripts are in `famous/`. Most have a transcript of the same
+//! The examples. Their scripts are in `examples/`. Most have a transcript of the same
 //! name in `tests/transcripts`, which `cargo xtask transcripts --write` generates from the script.
 
 use dynamo_core::wire;
@@ -13,7 +13,7 @@ const REPLAY_ORIGINAL: &str = "Replay the original";
 
 /// An example.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Famous {
+pub struct Example {
     /// Its name in links. It never changes, whatever the language or the title.
     pub name: &'static str,
     /// The script. Its first comment is the title, the other comments say what happens.
@@ -25,25 +25,25 @@ pub struct Famous {
 /// An example, from its name and the name of its script.
 macro_rules! famous {
     ($name:literal, $file:literal) => {
-        Famous {
+        Example {
             name: $name,
-            script: include_str!(concat!("famous/", $file, ".txt")),
+            script: include_str!(concat!("examples/", $file, ".txt")),
             staging: None,
         }
     };
 }
 
 /// The same traffic and partition under a sloppy and a strict quorum.
-pub(crate) const SLOPPY_AGAINST_STRICT: Famous = Famous {
+pub(crate) const SLOPPY_AGAINST_STRICT: Example = Example {
     name: "sloppy-against-strict",
-    script: include_str!("famous/sloppy-against-strict.txt"),
+    script: include_str!("examples/sloppy-against-strict.txt"),
     staging: Some(Staging { variant: Some(Variant::Sloppy(false)), ..ALL_KEYS }),
 };
 
 /// Anti-entropy with enough keys for a Merkle tree to save something.
-pub(crate) const MERKLE_REPAIR: Famous = Famous {
+pub(crate) const MERKLE_REPAIR: Example = Example {
     name: "merkle-repair",
-    script: include_str!("famous/merkle-repair.txt"),
+    script: include_str!("examples/merkle-repair.txt"),
     // It starts after the workload has written the keys.
     staging: Some(Staging {
         look: ONE_KEY.look.with(Tab::Merkle).enlarged(),
@@ -53,7 +53,7 @@ pub(crate) const MERKLE_REPAIR: Famous = Famous {
 };
 
 /// Every example. Links contain these names, so none may be removed or changed.
-pub const RUNS: [Famous; 21] = [
+pub const RUNS: [Example; 21] = [
     SLOPPY_AGAINST_STRICT,
     famous!("the-write-that-survives", "a-write-survives-a-dead-primary"),
     famous!("two-carts-merged-by-hand", "two-writers-leave-siblings-that-a-client-merges-by-hand"),
@@ -142,7 +142,7 @@ const UNLISTED: [&str; 6] = [
 
 /// Examples with one decision changed, each under the name of its example and with the label of
 /// its button. They have transcripts too, so their stories are checked like the others.
-const VARIATIONS: [(&str, Famous); 5] = [
+const VARIATIONS: [(&str, Example); 5] = [
     (
         "Try an unlimited hint window",
         famous!("hint-window", "without-a-hint-window-a-replica-gets-every-write-that-it-missed"),
@@ -185,19 +185,19 @@ const ONE_KEY: Staging = Staging { variant: None, look: Look::of(Mode::Key), sta
 const ALL_KEYS: Staging = Staging { look: Look::of(Mode::Keys), ..ONE_KEY };
 
 /// The run with this name.
-pub(crate) fn named(name: &str) -> Option<Famous> {
+pub(crate) fn named(name: &str) -> Option<Example> {
     RUNS.into_iter().find(|run| run.name == name)
 }
 
 /// The examples on the card of a topic.
-pub(crate) fn listed_under(topic: &str) -> Vec<Famous> {
+pub(crate) fn listed_under(topic: &str) -> Vec<Example> {
     let names = BY_TOPIC.into_iter().find(|(title, _)| *title == topic).unwrap_or_default().1;
     names.iter().filter(|name| !UNLISTED.contains(name)).filter_map(|name| named(name)).collect()
 }
 
 /// The example that a script is a copy of. Released links and files have only the title to go by.
 /// Under another title, the same run keeps its staging.
-pub(crate) fn of(script: &Script) -> Option<Famous> {
+pub(crate) fn of(script: &Script) -> Option<Example> {
     let all = || RUNS.into_iter().chain(VARIATIONS.map(|(_, run)| run));
     let is_same = |it: Script| {
         it.setup == script.setup && it.without_comments().lines == script.without_comments().lines
@@ -222,9 +222,9 @@ pub(crate) fn has_own_title(script: &Script) -> bool {
     script.about.first().is_some_and(|it| it.starts_with("##"))
 }
 
-impl Famous {
+impl Example {
     const fn staged(self, staging: Staging) -> Self {
-        Famous { staging: Some(staging), ..self }
+        Example { staging: Some(staging), ..self }
     }
 
     fn comments(self) -> impl Iterator<Item = &'static str> {
@@ -248,7 +248,7 @@ impl Famous {
     }
 
     /// The next example on the topics' cards.
-    pub fn next(self) -> Option<Famous> {
+    pub fn next(self) -> Option<Example> {
         let names = BY_TOPIC.into_iter().flat_map(|(_, names)| names);
         let mut later = names.skip_while(|name| **name != self.name).skip(1);
         named(later.find(|name| !UNLISTED.contains(name))?)
@@ -256,7 +256,7 @@ impl Famous {
 
     /// What to try instead, with labels. The original takes the place of a variation that is open,
     /// so that the buttons stay where they are.
-    pub fn alternatives(self) -> Vec<(&'static str, Famous)> {
+    pub fn alternatives(self) -> Vec<(&'static str, Example)> {
         let original = (REPLAY_ORIGINAL, named(self.name).unwrap_or(self));
         let own = VARIATIONS.into_iter().filter(|(_, run)| run.name == self.name);
         own.map(|it| if it.1 == self { original } else { it }).collect()
@@ -270,11 +270,11 @@ mod tests {
 
     use super::*;
 
-    fn all() -> impl Iterator<Item = Famous> {
+    fn all() -> impl Iterator<Item = Example> {
         RUNS.into_iter().chain(VARIATIONS.map(|(_, run)| run))
     }
 
-    fn parsed(run: Famous) -> Script {
+    fn parsed(run: Example) -> Script {
         run.script.parse().expect("a script")
     }
 
@@ -311,7 +311,7 @@ mod tests {
     #[test]
     fn stories_contain_no_script_syntax() {
         let is_keyword = |name: &&str| name.contains('-');
-        for about in all().map(Famous::about) {
+        for about in all().map(Example::about) {
             assert!(!about.contains('=') && !about.contains("Try "), "{about}");
             for keyword in SETTINGS.iter().map(|spec| spec.name).filter(is_keyword) {
                 assert!(!about.contains(keyword), "{about}");

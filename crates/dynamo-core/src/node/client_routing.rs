@@ -50,7 +50,7 @@ pub enum Call {
 
 /// The library of one client.
 #[derive(Clone, Debug)]
-pub struct Library {
+pub struct ClientRouter {
     client: ClientId,
     coordinator: Node,
     contacts: Vec<NodeId>,
@@ -77,14 +77,14 @@ pub struct Library {
 /// The name of a node that is in no ring.
 pub(super) const NO_NODE: NodeId = NodeId(0);
 
-impl Library {
+impl ClientRouter {
     /// A library that knows only which nodes it can ask for the ring.
     pub fn new(client: ClientId, config: Shared<Config>, contacts: Shared<Ring>) -> Self {
         let boot = Boot { node: NO_NODE, nonce: 0 };
         // Nodes send no heartbeats to clients.
         let config = Shared::new(Config { detector: Detector::Timeouts, ..(*config).clone() });
         let nodes = contacts.members().iter().map(|member| member.node).collect();
-        Library {
+        ClientRouter {
             client,
             coordinator: Node::new(boot, config, contacts),
             contacts: nodes,
@@ -191,7 +191,7 @@ impl Library {
         match self.coordinator.plan_put(&put, &[]) {
             Ok(rounds) => {
                 let to = self.choose_node(&put, &rounds, chance);
-                effects.note(Fact::Drives { request, to });
+                effects.note(Fact::ClientRouted { request, to });
                 if attempt == Attempt::First {
                     // No load balancer steers around dead nodes here, so the put fails over once.
                     let wait = Duration::micros(2 * self.coordinator.config.deadline.as_micros());
@@ -244,7 +244,7 @@ impl Library {
         for effect in wanted.drain() {
             match effect {
                 Effect::Disk { .. } => {}
-                Effect::Note(Fact::SeemsDown { .. }) => {
+                Effect::Note(Fact::Suspected { .. }) => {
                     suspects_any = true;
                     effects.push(effect);
                 }
@@ -321,7 +321,7 @@ impl Library {
         let is_lost = is_regular && self.is_unconfirmed;
         self.is_unconfirmed = epoch < known && !is_lost && (is_regular || self.is_unconfirmed);
         if !self.is_ready || is_lost || epoch > known || epoch == known && open.is_some() {
-            effects.note(Fact::LearnsRing { from, epoch });
+            effects.note(Fact::RingReceived { from, epoch });
             let members = ring.members().iter().map(|member| member.node).collect();
             let former = core::mem::replace(&mut self.contacts, members);
             // Only members are probed, so nothing else would end the suspicion of one that rejoins.
@@ -406,7 +406,7 @@ mod tests {
 
     #[test]
     fn requests_wait_for_the_first_ring_and_a_silent_contact_is_not_asked_twice_in_a_row() {
-        let mut library = Library::new(ClientId(1), Shared::default(), ring(3));
+        let mut library = ClientRouter::new(ClientId(1), Shared::default(), ring(3));
         let (mut effects, now) = (Effects::default(), LocalTime(0));
         library.step(now, Call::Begin(put(1)), 0, &mut effects);
         let first = sent(&mut effects);
@@ -431,7 +431,7 @@ mod tests {
         }
         let strangers = |node: &NodeId| !new.preference(&cart, 3).primaries().contains(node);
         assert!(old.preference(&cart, 3).primaries().iter().all(strangers));
-        let mut library = Library::new(ClientId(1), Shared::default(), old);
+        let mut library = ClientRouter::new(ClientId(1), Shared::default(), old);
         library.is_ready = true;
         let mut effects = Effects::default();
         library.step(LocalTime(0), Call::Begin(put(1)), 0, &mut effects);
@@ -451,7 +451,7 @@ mod tests {
 
     #[test]
     fn whoever_says_not_mine_makes_a_library_ask_at_once_and_an_older_ring_is_not_taken() {
-        let mut library = Library::new(ClientId(1), Shared::default(), ring(5));
+        let mut library = ClientRouter::new(ClientId(1), Shared::default(), ring(5));
         let (mut effects, now) = (Effects::default(), LocalTime(0));
         let newer = ring(5).with_member(NodeId(9).into()).unwrap();
         library.is_ready = true;

@@ -22,7 +22,7 @@ const MOST_NAMED: usize = 3;
 
 /// What a replay changes.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Premise {
+pub struct WhatIf {
     /// Settings by name, with their values as a script writes them.
     fields: Vec<(&'static str, String)>,
     /// The faults that it leaves out, each by the index of the script's line that starts it.
@@ -43,18 +43,18 @@ pub struct Offer {
     /// The label of the button.
     pub question: String,
     /// What the button replays with.
-    pub premise: Premise,
+    pub premise: WhatIf,
 }
 
-impl Premise {
+impl WhatIf {
     /// These values.
-    pub fn new(fields: Vec<(&'static str, String)>) -> Premise {
-        Premise { fields, ..Premise::default() }
+    pub fn new(fields: Vec<(&'static str, String)>) -> WhatIf {
+        WhatIf { fields, ..WhatIf::default() }
     }
 
     /// The run without the faults that these lines of its script start.
-    pub fn without(faults: Vec<usize>, request: Option<RequestId>) -> Premise {
-        Premise { faults, request, ..Premise::default() }
+    pub fn without(faults: Vec<usize>, request: Option<RequestId>) -> WhatIf {
+        WhatIf { faults, request, ..WhatIf::default() }
     }
 
     /// The lines that start the faults which it leaves out.
@@ -68,13 +68,13 @@ impl Premise {
     }
 
     /// One hashed token for each node. No membership change can do that to an evenly spaced ring.
-    pub(crate) fn hashed_tokens() -> Premise {
+    pub(crate) fn hashed_tokens() -> WhatIf {
         let fields = [("positions", "hashed"), ("strategy", "1"), ("tokens", "1")];
-        Premise::new(fields.map(|(name, value)| (name, value.into())).to_vec())
+        WhatIf::new(fields.map(|(name, value)| (name, value.into())).to_vec())
     }
 
     /// The setting of a variant.
-    pub(crate) fn of_variant(variant: Variant, script: &Script) -> Premise {
+    pub(crate) fn of_variant(variant: Variant, script: &Script) -> WhatIf {
         let names: &[&'static str] = match variant {
             Variant::Sloppy(_) => &["mode"],
             Variant::Handoff(_) => &["hinted-handoff"],
@@ -83,7 +83,7 @@ impl Premise {
         };
         let setup = variant.apply(script).setup;
         let fields = names.iter().map(|name| (*name, forms::value(&setup, name))).collect();
-        Premise { variant: Some(variant), ..Premise::new(fields) }
+        WhatIf { variant: Some(variant), ..WhatIf::new(fields) }
     }
 
     /// Whether it changes nothing.
@@ -92,7 +92,7 @@ impl Premise {
     }
 
     /// Whether it sets the same values as another, whichever request each is about.
-    pub fn has_values_of(&self, other: &Premise) -> bool {
+    pub fn has_values_of(&self, other: &WhatIf) -> bool {
         self.fields == other.fields && self.faults == other.faults
     }
 
@@ -271,7 +271,7 @@ impl Offer {
                 (format!("From now on: {all}."), "What if it had been so all along?".into())
             }
         };
-        Some(Offer { statement, question, premise: Premise { variant, ..Premise::new(fields) } })
+        Some(Offer { statement, question, premise: WhatIf { variant, ..WhatIf::new(fields) } })
     }
 }
 

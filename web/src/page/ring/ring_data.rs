@@ -5,7 +5,7 @@ use dynamo_session::selection::Mode;
 use dynamo_session::selection::topic::Topic;
 use dynamo_session::session::Session;
 use dynamo_session::shown::Shown;
-use dynamo_session::shown::sight::Sight;
+use dynamo_session::shown::ring_data::RingData;
 use dynamo_session::trace::cluster::is_changing;
 
 use crate::state::surface::Surface;
@@ -16,13 +16,13 @@ pub(crate) fn sight(
     shown: &Shown,
     surface: Surface,
     is_animated: bool,
-) -> Sight {
+) -> RingData {
     let offers = session.offers();
     let has_remedies = surface.tools && offers.remedies;
     // Merkle has this offer as its first step.
     let is_one_key = session.selection.topic() == Topic::OneKey;
     let explained_key = shown.why.as_ref().and_then(|why| why.key.clone());
-    let mut sight = Sight {
+    let mut sight = RingData {
         offers_one_token: has_remedies && is_one_key && !is_changing(&shown.view),
         is_brief: has_remedies && shown.open_chart().is_some() && !surface.is_embed,
         is_asking: session.awaits_prediction(),
@@ -39,7 +39,7 @@ pub(crate) fn sight(
         },
         quorums: shown.quorums(),
         focus: explained_key.or_else(|| shown.focus.clone()),
-        ..Sight::new(&shown.run, shown.view.clone(), shown.events, &session.selection)
+        ..RingData::new(&shown.run, shown.view.clone(), shown.events, &session.selection)
     };
     // At rest, the picture is that of the step's own request, even if a later one has begun.
     if sight.pick.is_none() && !session.player.is_playing() && shown.why.is_none() {

@@ -8,14 +8,14 @@
 
 use dynamo_sim::script::{FIELDS, SettingSpec};
 
-use super::Premise;
+use super::WhatIf;
 use crate::trace::asked::request_named;
 
-impl Premise {
-    /// The text that [`Premise::parse`] reads.
+impl WhatIf {
+    /// The text that [`WhatIf::parse`] reads.
     pub(crate) fn print(&self) -> String {
         // Only traffic needs the variant, and traffic has no replay.
-        let Premise { fields, faults, variant: _, request, is_option } = self;
+        let WhatIf { fields, faults, variant: _, request, is_option } = self;
         let mut lines = Vec::new();
         lines.extend(fields.iter().map(|(name, value)| format!("set {name} {value}")));
         lines.extend(faults.iter().map(|line| format!("omit {line}")));
@@ -27,8 +27,8 @@ impl Premise {
     }
 
     /// Reads such a text. Whether its values suit a script shows only when it is applied.
-    pub(crate) fn parse(text: &str) -> Option<Premise> {
-        let mut premise = Premise::default();
+    pub(crate) fn parse(text: &str) -> Option<WhatIf> {
+        let mut premise = WhatIf::default();
         for line in text.lines() {
             let (keyword, rest) = line.split_once(' ').unwrap_or((line, ""));
             match keyword {

@@ -6,7 +6,7 @@ use dynamo_core::storage::EngineKind;
 use dynamo_core::{ClientId, Key, NodeId, RequestId};
 use dynamo_explain::phrases::Names;
 use dynamo_explain::source::Source;
-use dynamo_scene::ladder::{Context, Events, Page, Scope};
+use dynamo_scene::sequence_diagram::{Context, Events, Page, Scope};
 use dynamo_sim::trace::EventId;
 use dynamo_sim::{Moment, Run, TraceEvent};
 

@@ -155,7 +155,7 @@ impl Events {
             Fact::QuorumMet { request, .. } => {
                 of_request(end, request, Kind::Quorum(request, true))
             }
-            Fact::QuorumMissed { request, .. } | Fact::OutOfReach { request, .. } => {
+            Fact::QuorumMissed { request, .. } | Fact::QuorumUnreachable { request, .. } => {
                 of_request(end, request, Kind::Quorum(request, false))
             }
             _ => None,

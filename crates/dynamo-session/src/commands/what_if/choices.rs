@@ -8,7 +8,7 @@ use dynamo_sim::trace::Access;
 use dynamo_sim::trace::loads::has_workload;
 use dynamo_sim::{Command, Moment, Script, View};
 
-use super::{Premise, option_of};
+use super::{WhatIf, option_of};
 use crate::trace::shared::SharedRun;
 
 /// A row has all numbers up to this. Above it, it has only those next to the request's own, a majority, and all.
@@ -33,7 +33,7 @@ pub struct Choice {
     /// What follows "What if": `R had been 3`.
     pub clause: String,
     /// What to replay with.
-    pub premise: Premise,
+    pub premise: WhatIf,
 }
 
 /// A setting with a value.
@@ -150,7 +150,7 @@ impl Conditions {
         }
     }
 
-    fn premise(&self, alternative: Alternative) -> Premise {
+    fn premise(&self, alternative: Alternative) -> WhatIf {
         let (_, value) = words(alternative);
         let (name, variant) = match alternative {
             Alternative::R(_) => ("r", None),
@@ -162,22 +162,22 @@ impl Conditions {
             Alternative::Handoff(is_on) => ("hinted-handoff", Some(Variant::Handoff(is_on))),
             Alternative::NoGrace => ("gc-grace", None),
         };
-        let premise = Premise::new(vec![(name, value)]);
+        let premise = WhatIf::new(vec![(name, value)]);
         let (_, cluster_r, cluster_w) = self.view.quorum().into();
         match (alternative, variant) {
             _ if option_of(&self.script, self.request, name).is_some() => {
-                Premise { is_option: true, ..premise }
+                WhatIf { is_option: true, ..premise }
             }
             (Alternative::R(r), _) => self.with_room_for(r, premise, (r, cluster_w)),
             (Alternative::W(w), _) => self.with_room_for(w, premise, (cluster_r, w)),
-            (_, Some(variant)) => Premise::of_variant(variant, &self.script),
+            (_, Some(variant)) => WhatIf::of_variant(variant, &self.script),
             (_, None) => premise,
         }
     }
 
     /// Completes the premise of an R or a W. If N is ever below the `needed` number, the request's
     /// N holds from the start. That has no variant, so traffic does not offer it.
-    fn with_room_for(&self, needed: u8, mut premise: Premise, (r, w): (u8, u8)) -> Premise {
+    fn with_room_for(&self, needed: u8, mut premise: WhatIf, (r, w): (u8, u8)) -> WhatIf {
         let first = self.script.setup.quorum.n();
         let lowers_n = |command: &Command| matches!(command, Command::Membership { change: Change::Replicas(n), .. } if *n < needed);
         if needed > first || self.script.lines.iter().any(|line| lowers_n(&line.command)) {

@@ -1,4 +1,4 @@
-//! Chance: hashed from the seed and the name of what happens, not drawn from a shared stream. So a line
+//! Randomness, hashed from the seed and the name of what happens, not drawn from a shared stream. So a line
 //! that is removed from a run changes the chance of nothing else.
 
 use dynamo_core::wire;
@@ -11,29 +11,29 @@ pub struct Seed(pub u64);
 impl Seed {
     /// The number for this purpose and name.
     #[inline]
-    pub fn draw<T: Serialize + ?Sized>(self, purpose: &'static str, name: &T) -> Chance {
-        Chance(wire::hash(&(self.0, purpose, name)).0)
+    pub fn draw<T: Serialize + ?Sized>(self, purpose: &'static str, name: &T) -> RandomBits {
+        RandomBits(wire::hash(&(self.0, purpose, name)).0)
     }
 }
 
 /// A drawn number, from which more can be made for the same event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Chance(u64);
+pub struct RandomBits(u64);
 
-impl Chance {
+impl RandomBits {
     /// 64 random bits.
     pub fn bits(self) -> u64 {
         self.0
     }
 
     /// The next number for the same event (splitmix64).
-    pub fn next(self) -> Chance {
-        Chance(mix(self.0.wrapping_add(0x9e37_79b9_7f4a_7c15)))
+    pub fn next(self) -> RandomBits {
+        RandomBits(mix(self.0.wrapping_add(0x9e37_79b9_7f4a_7c15)))
     }
 
-    /// A further number for the same event, independent of those that [`Chance::next`] gives.
-    pub fn aside(self) -> Chance {
-        Chance(mix(!self.0))
+    /// A further number for the same event, independent of those that [`RandomBits::next`] gives.
+    pub fn aside(self) -> RandomBits {
+        RandomBits(mix(!self.0))
     }
 
     /// A number below `bound`, or 0 if the bound is 0.

@@ -6,7 +6,7 @@ use dynamo_analysis::pick::Pick;
 use dynamo_analysis::quorums::Quorums;
 use dynamo_core::message::MessageName;
 use dynamo_core::{Key, NodeId, RequestId};
-use dynamo_explain::steps::Kind;
+use dynamo_explain::steps::StepKind;
 use dynamo_scene::layout::{Lens, Seats, Size};
 use dynamo_scene::shape::{Item, Touch};
 use dynamo_scene::stage::{Drawing, Geometry, LAYERS, Layer, POWER, REACH_SUFFIX, Trail};
@@ -23,7 +23,7 @@ use crate::trace::shared::{SharedRun, Viewer};
 
 /// A view of the run, and how it is drawn.
 #[derive(Clone, Debug)]
-pub struct Sight {
+pub struct RingData {
     /// The run.
     pub run: SharedRun,
     /// The view.
@@ -107,7 +107,7 @@ pub struct Frame {
     pub has_power: bool,
 }
 
-impl PartialEq for Sight {
+impl PartialEq for RingData {
     fn eq(&self, other: &Self) -> bool {
         Rc::ptr_eq(&self.view, &other.view)
             && self.is_animated == other.is_animated
@@ -116,27 +116,27 @@ impl PartialEq for Sight {
     }
 }
 
-impl Sight {
+impl RingData {
     /// A session's pictured run at a moment, with its selection.
     pub fn of(session: &Session, moment: Moment) -> Self {
         let has_shortcuts = session.offers().shortcuts;
-        Sight {
+        RingData {
             has_shortcuts,
             is_asking: session.awaits_prediction(),
             magnifier: Magnifier::of(session, None),
-            ..Sight::at(session.pictured_run(), moment, &session.selection)
+            ..RingData::at(session.pictured_run(), moment, &session.selection)
         }
     }
 
     /// A run at a moment, with a selection.
     pub fn at(run: &SharedRun, moment: Moment, selection: &Selection) -> Self {
         let view = Rc::new(run.get().view_at(moment));
-        Sight::new(run, view, run.events_at(moment), selection)
+        RingData::new(run, view, run.events_at(moment), selection)
     }
 
     /// A view of a run that includes this many records, with a selection.
     pub fn new(run: &SharedRun, view: Rc<View>, events: usize, selection: &Selection) -> Self {
-        Sight {
+        RingData {
             run: run.clone(),
             view,
             events,
@@ -219,12 +219,12 @@ impl Sight {
             trail.follow(self.run.get().trace(), view, step.key.as_ref(), None);
             !trail.shows(view, request)
         };
-        (others.any(|it| it.1.event > began) || step.kind == Kind::ReadRepair && is_erased())
+        (others.any(|it| it.1.event > began) || step.kind == StepKind::ReadRepair && is_erased())
             .then_some(request)
     }
 
     /// Whether both have the same mode, key in focus, selection and local view.
-    pub fn has_selection_of(&self, other: &Sight) -> bool {
+    pub fn has_selection_of(&self, other: &RingData) -> bool {
         (self.mode, self.is_typed) == (other.mode, other.is_typed)
             && self.focus == other.focus
             && self.pick == other.pick
