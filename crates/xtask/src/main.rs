@@ -23,6 +23,7 @@ mod mutants;
 mod page;
 mod progress;
 mod report;
+mod rustc_wrapper;
 mod shell;
 mod site;
 mod steps;
@@ -93,6 +94,10 @@ enum Subcommand {
 }
 
 fn main() -> ExitCode {
+    let args: Vec<String> = std::env::args().skip(1).collect();
+    if let Some(code) = rustc_wrapper::intercept(&args) {
+        return code;
+    }
     let outcome = match Subcommand::parse() {
         Subcommand::Serve { args } => page::serve(&args),
         Subcommand::Test(options) => test::test(&options),

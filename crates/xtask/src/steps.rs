@@ -10,7 +10,7 @@ use crate::report::{self, Report};
 use crate::shell::{capture, command, command_with, root};
 use crate::test::{Effort, Step};
 use crate::tools::{self, Tool};
-use crate::{Outcome, browser, page};
+use crate::{Outcome, browser, page, rustc_wrapper};
 
 mod browsers;
 mod changelog;
@@ -155,7 +155,8 @@ fn model(effort: Effort) -> Report {
 
 fn cargo_test(effort: Effort) -> Command {
     let mut test = command("cargo");
-    test.args(["test", "--locked", "--no-fail-fast", "--profile=suite"]).envs(effort.variables());
+    test.args(["test", "--locked", "--no-fail-fast"]).envs(effort.variables());
+    rustc_wrapper::enable(test.arg("--profile=suite"));
     if effort == Effort::Full {
         // The exhaustive tests then try larger clusters.
         test.env("DYNAMO_FULL", "1");
