@@ -5,7 +5,7 @@ use dynamo_core::collections::Set;
 use dynamo_core::message::MessageKind;
 use dynamo_core::{Key, RequestId, Sibling, Store};
 use dynamo_sim::script::{Line, MessageFault, MessageRef, OperationKind};
-use dynamo_sim::swarm::{FaultKind, PutMix};
+use dynamo_sim::swarm::{FaultGroup, PutMix};
 use dynamo_sim::trace::{Ended, EventId, Record, Started};
 use dynamo_sim::{Command, Moment, Script, Setup, TraceEvent};
 
@@ -47,13 +47,13 @@ impl Goal {
     }
 
     /// The troubles that are known to lead to it.
-    pub fn usual_troubles(self) -> &'static [FaultKind] {
+    pub fn usual_troubles(self) -> &'static [FaultGroup] {
         match self {
             Goal::StaleRead | Goal::ResurrectedValue => {
-                &[FaultKind::Crashes, FaultKind::Links, FaultKind::Messages]
+                &[FaultGroup::Crashes, FaultGroup::Links, FaultGroup::Messages]
             }
-            Goal::ThreeSiblings => &[FaultKind::Links],
-            Goal::LostWrite | Goal::LostHint => &[FaultKind::Crashes, FaultKind::Disks],
+            Goal::ThreeSiblings => &[FaultGroup::Links],
+            Goal::LostWrite | Goal::LostHint => &[FaultGroup::Crashes, FaultGroup::Disks],
         }
     }
 
@@ -68,8 +68,8 @@ impl Goal {
 
     /// Adds to a drawn run what chance would rarely bring. By default, a deleted value can return
     /// only if its put had two coordinators, so the confirmations of forwarded puts are lost.
-    pub(crate) fn aim(self, script: &mut Script, troubles: &[FaultKind]) {
-        if self != Goal::ResurrectedValue || !troubles.contains(&FaultKind::Messages) {
+    pub(crate) fn aim(self, script: &mut Script, troubles: &[FaultGroup]) {
+        if self != Goal::ResurrectedValue || !troubles.contains(&FaultGroup::Messages) {
             return;
         }
         let (ring, n) = (script.setup.ring(), script.setup.quorum.n());

@@ -3,7 +3,7 @@
 
 use dynamo_core::Duration;
 use dynamo_sim::script::Trigger;
-use dynamo_sim::swarm::{FaultKind, script_with};
+use dynamo_sim::swarm::{FaultGroup, script_with};
 use dynamo_sim::trace::{EventId, Record, Recorder};
 use dynamo_sim::world::{Progress, World};
 use dynamo_sim::{Moment, Script, Setup, Time};
@@ -20,7 +20,7 @@ const AFTERWARDS: Duration = Duration::seconds(1);
 pub struct CounterexampleSearch {
     goal: Goal,
     setup: Setup,
-    troubles: Vec<FaultKind>,
+    troubles: Vec<FaultGroup>,
     /// The most runs.
     bound: u32,
     tried: u32,
@@ -69,7 +69,7 @@ pub enum SearchStatus {
 impl CounterexampleSearch {
     /// A search among `bound` runs with this setup. Their seeds follow the one of the setup, so a
     /// search in the setup of a found run goes on after it.
-    pub fn new(goal: Goal, setup: Setup, troubles: Vec<FaultKind>, bound: u32) -> Self {
+    pub fn new(goal: Goal, setup: Setup, troubles: Vec<FaultGroup>, bound: u32) -> Self {
         let state = State::Ended(None);
         let mut search = CounterexampleSearch { goal, setup, troubles, bound, tried: 0, state };
         if bound > 0 {

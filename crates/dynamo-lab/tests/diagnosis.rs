@@ -6,7 +6,7 @@ use dynamo_check::diagnosis::{Diagnosis, diagnose};
 use dynamo_core::{Key, NodeId, RequestId, Versioning};
 use dynamo_lab::goal::Goal;
 use dynamo_lab::search::{CounterexampleSearch, SearchStatus};
-use dynamo_sim::swarm::{FaultKind, PutMix, script_with};
+use dynamo_sim::swarm::{FaultGroup, PutMix, script_with};
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{Moment, Run, Setup, Time, TraceEvent};
 
@@ -186,7 +186,7 @@ fn in_random_runs_every_wrong_or_failed_result_has_a_root_cause() {
         let mut setup = Setup::default();
         setup.config.versions = Versioning::ALL[seed as usize % 3];
         let mix = PutMix { without_context: 10, deletes: 10 };
-        let run = Run::new(script_with(&setup, &FaultKind::ALL, mix, seed));
+        let run = Run::new(script_with(&setup, &FaultGroup::ALL, mix, seed));
         let mut audit = Audit::new(&setup);
         audit.follow(run.trace());
         let failures = run.trace().iter().filter_map(|(id, record)| match record.event {

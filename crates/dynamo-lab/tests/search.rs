@@ -5,12 +5,12 @@ use dynamo_lab::goal::Goal;
 use dynamo_lab::search::{CounterexampleSearch, Found, SearchStatus};
 use dynamo_lab::{Verdict, judge};
 use dynamo_sim::latency::Model;
-use dynamo_sim::swarm::FaultKind;
+use dynamo_sim::swarm::FaultGroup;
 use dynamo_sim::{Run, Script, Setup};
 
 const BOUND: u32 = 1_000;
 
-fn search(goal: Goal, setup: &Setup, troubles: &[FaultKind], slice: u32) -> (Option<Found>, u32) {
+fn search(goal: Goal, setup: &Setup, troubles: &[FaultGroup], slice: u32) -> (Option<Found>, u32) {
     let mut search = CounterexampleSearch::new(goal, setup.clone(), troubles.to_vec(), BOUND);
     loop {
         search.step(slice);
@@ -104,12 +104,13 @@ fn where_the_last_write_wins_there_are_no_three_siblings() {
     let mut setup = Setup::default();
     setup.config.versions = Versioning::ALL[2];
     assert_eq!(setup.config.versions.to_string(), "lww");
-    assert_eq!(search(Goal::ThreeSiblings, &setup, &FaultKind::ALL, 10_000), (None, BOUND));
+    assert_eq!(search(Goal::ThreeSiblings, &setup, &FaultGroup::ALL, 10_000), (None, BOUND));
 }
 
 #[test]
 fn without_lost_disks_no_acknowledged_write_is_lost() {
-    let troubles = [FaultKind::Crashes, FaultKind::Links, FaultKind::Messages, FaultKind::Machines];
+    let troubles =
+        [FaultGroup::Crashes, FaultGroup::Links, FaultGroup::Messages, FaultGroup::Machines];
     let (found, _) = search(Goal::LostWrite, &Setup::default(), &troubles, 10_000);
     assert_eq!(found, None);
 }

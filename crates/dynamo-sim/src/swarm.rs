@@ -35,7 +35,7 @@ use faults::{
 };
 use members::{change_members, change_ring, repairs};
 use procedures::Topic;
-pub use search::{FaultKind, PutMix, script_with};
+pub use search::{FaultGroup, PutMix, script_with};
 use setup::{choose_execution, choose_layout, choose_operations, choose_placement, choose_storage};
 use timing::{change_timing, choose_intervals, choose_timeouts};
 

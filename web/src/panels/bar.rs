@@ -50,7 +50,7 @@ impl Piece {
 
 /// A button of the group "Break it".
 #[derive(Clone, Copy, PartialEq)]
-pub(crate) enum Fault {
+pub(crate) enum FaultButton {
     Crash,
     Restart,
     Partition,
@@ -89,12 +89,14 @@ impl Bar {
     }
 
     /// Whether it has this fault.
-    pub(crate) fn has_fault(self, fault: Fault) -> bool {
+    pub(crate) fn has_fault(self, fault: FaultButton) -> bool {
         match (self.topic, fault) {
             _ if self.has_tokens => false,
             (Topic::Merkle, _) => false,
-            (topic, Fault::Conflict) => topic == Topic::OneKey && self.width >= Width::Conflict,
-            (Topic::AllKeys | Topic::Gossip, Fault::Partition) => self.width >= Width::Fields,
+            (topic, FaultButton::Conflict) => {
+                topic == Topic::OneKey && self.width >= Width::Conflict
+            }
+            (Topic::AllKeys | Topic::Gossip, FaultButton::Partition) => self.width >= Width::Fields,
             _ => true,
         }
     }

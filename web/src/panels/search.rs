@@ -12,7 +12,7 @@ use dynamo_session::session::{Action, Explain, Navigate, Select};
 use dynamo_session::shown::Shown;
 use dynamo_sim::history::{Bookmark, PickName, Saved};
 use dynamo_sim::script::half_width;
-use dynamo_sim::swarm::FaultKind;
+use dynamo_sim::swarm::FaultGroup;
 use gloo_timers::callback::Timeout;
 
 use crate::kit::fields::{Field, on_submit, on_type};
@@ -29,7 +29,7 @@ const SLICE: u32 = 8_000;
 #[derive(Clone, PartialEq)]
 struct Form {
     goal: Goal,
-    troubles: Vec<FaultKind>,
+    troubles: Vec<FaultGroup>,
     bound: String,
 }
 
@@ -166,7 +166,7 @@ fn troubles(form: &UseStateHandle<Form>) -> Html {
     html! {
         <fieldset class="troubles">
             <legend>{ "Faults to inject" }</legend>
-            { for FaultKind::ALL.iter().map(|trouble| {
+            { for FaultGroup::ALL.iter().map(|trouble| {
                 let (title, sentence) = words::trouble(*trouble);
                 let is_chosen = form.troubles.contains(trouble);
                 let form = form.clone();

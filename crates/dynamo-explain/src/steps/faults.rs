@@ -102,7 +102,7 @@ pub(super) fn see(line: &mut Timeline, at: &At<'_>, open: Option<(RequestId, boo
         TraceEvent::CommandApplied { command: Command::Operation(_), .. } => return,
         TraceEvent::CommandApplied { command: it, .. } => {
             let (subject, node) = classify(it);
-            let fault = messages::Fault::of(at.trace, at.id);
+            let fault = messages::TamperedMessage::of(at.trace, at.id);
             command(line, at, fault.as_ref().map_or(subject, |it| it.subject(at.trace)), node);
             if let Some(step) = line.steps.last_mut().filter(|_| fault.is_none()) {
                 if messages::is_restored_at_once(at.trace, at.id) {
@@ -134,7 +134,8 @@ pub(super) fn see(line: &mut Timeline, at: &At<'_>, open: Option<(RequestId, boo
         TraceEvent::MessageLost { sent, why: Loss::Dropped } => {
             let is_own = |it: &RunStep| {
                 matches!(it.subject, StepSubject::Message(Tampering::Drop, _))
-                    && messages::Fault::of(at.trace, it.record).is_some_and(|it| it.sent == *sent)
+                    && messages::TamperedMessage::of(at.trace, it.record)
+                        .is_some_and(|it| it.sent == *sent)
             };
             if let Some(step) = line.find(&is_own) {
                 line.resume(step);
@@ -242,7 +243,7 @@ pub(super) fn rejected(it: &Narrator<'_>, command: &Command, why: &Refused) -> S
 pub(super) fn lost(it: &Narrator<'_>, sent: EventId, why: Loss) -> Option<String> {
     let (name, message) = it.trace.message(sent).filter(|it| !it.1.is_background())?;
     if why == Loss::Taken && it.view.is_some() {
-        return messages::Fault::dropped(sent).sentence(it);
+        return messages::TamperedMessage::dropped(sent).sentence(it);
     }
     let about = message.key().map(key_words).map(|key| format!(" of {key}")).unwrap_or_default();
     let (from, to) = (it.names.endpoint(name.from), it.names.endpoint(name.to));

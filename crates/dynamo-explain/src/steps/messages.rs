@@ -17,7 +17,7 @@ use crate::phrases::{key_words, label};
 const NEAR: usize = 24;
 
 /// What a command does to one message.
-pub(super) struct Fault {
+pub(super) struct TamperedMessage {
     pub sent: EventId,
     tampering: Tampering,
 }
@@ -32,7 +32,7 @@ fn has_left_network(trace: &Trace, message: EventId, before: EventId) -> bool {
     })
 }
 
-impl Fault {
+impl TamperedMessage {
     /// The fault that the command in a record injects, or is one half of.
     pub(crate) fn of(trace: &Trace, id: EventId) -> Option<Self> {
         let Record { moment, event: TraceEvent::CommandApplied { command, .. }, .. } =
@@ -65,7 +65,7 @@ impl Fault {
                     MessageFault::Copy(_) => Tampering::Duplicate,
                     MessageFault::Deliver => Tampering::Deliver,
                 };
-                Some(Fault { sent, tampering })
+                Some(TamperedMessage { sent, tampering })
             }
             Command::Link(it) => near(trace, id).find_map(|(sent, record)| {
                 let TraceEvent::MessageSent { name, .. } = &record.event else { return None };
@@ -73,7 +73,7 @@ impl Fault {
                 let is_beside = at.time == moment.time && at.after.wrapping_sub(moment.after) <= 1;
                 let changed =
                     rule(trace, sent, link).filter(|_| is_beside && link == (it.from, it.to))?;
-                Some(Fault {
+                Some(TamperedMessage {
                     sent,
                     tampering: if changed.loss.is_some_and(|it| it.hits(u64::MAX)) {
                         Tampering::Drop
@@ -118,7 +118,7 @@ impl Fault {
     }
 
     pub(crate) fn dropped(sent: EventId) -> Self {
-        Fault { sent, tampering: Tampering::Drop }
+        TamperedMessage { sent, tampering: Tampering::Drop }
     }
 }
 
@@ -135,7 +135,7 @@ pub(super) fn see(line: &mut Timeline, at: &At<'_>) {
         TraceEvent::DiskCompleted { .. } => {
             line.extend(&|step| {
                 let fault = matches!(step.subject, StepSubject::Message(Tampering::Release, _))
-                    .then(|| Fault::of(at.trace, step.record));
+                    .then(|| TamperedMessage::of(at.trace, step.record));
                 let written = fault.flatten().and_then(|it| stored(at.trace, step.record, it.sent));
                 written.is_some_and(|(id, _)| id == at.id)
             });
@@ -165,8 +165,8 @@ fn stored(trace: &Trace, release: EventId, sent: EventId) -> Option<(EventId, bo
     })
 }
 
-/// Whether a record restores a link in the instant of its change. Unless that is a [`Fault`], an
-/// earlier edit has moved the message that it was meant for.
+/// Whether a record restores a link in the instant of its change. Unless that is a
+/// [`TamperedMessage`], an earlier edit has moved the message that it was meant for.
 pub(super) fn is_restored_at_once(trace: &Trace, id: EventId) -> bool {
     let link = |id: u32| match trace.get(EventId(id))? {
         Record {

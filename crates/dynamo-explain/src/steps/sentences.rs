@@ -51,7 +51,7 @@ impl Narrator<'_> {
             TraceEvent::Noted { node, fact } => decision(self, (*node).into(), fact)?,
             TraceEvent::ClientNoted { client, fact } => decision(self, (*client).into(), fact)?,
             TraceEvent::CommandApplied { command, .. } => {
-                match messages::Fault::of(self.trace, self.id) {
+                match messages::TamperedMessage::of(self.trace, self.id) {
                     Some(fault) => fault.sentence(self)?,
                     None if messages::is_restored_at_once(self.trace, self.id) => {
                         "The message to drop or delay is no longer sent at this time.".into()

@@ -3,11 +3,11 @@
 use dynamo_core::quorum::Quorum;
 use dynamo_lab::goal::Goal;
 use dynamo_sim::english;
-use dynamo_sim::swarm::FaultKind;
+use dynamo_sim::swarm::FaultGroup;
 
 /// The allowed faults and the number of runs, shown while these settings are folded away.
-pub fn means(troubles: &[FaultKind], bound: &str) -> String {
-    let names = FaultKind::ALL.iter().filter(|it| troubles.contains(it)).map(|it| trouble(*it).0);
+pub fn means(troubles: &[FaultGroup], bound: &str) -> String {
+    let names = FaultGroup::ALL.iter().filter(|it| troubles.contains(it)).map(|it| trouble(*it).0);
     let names: Vec<_> = names.collect();
     let names = if names.is_empty() { "No faults".to_string() } else { names.join(", ") };
     let bound: String = bound.trim().chars().take(12).collect();
@@ -40,13 +40,15 @@ pub fn goal(goal: Goal) -> (&'static str, &'static str) {
 }
 
 /// The name of a kind of fault, and what it does.
-pub fn trouble(trouble: FaultKind) -> (&'static str, &'static str) {
+pub fn trouble(trouble: FaultGroup) -> (&'static str, &'static str) {
     match trouble {
-        FaultKind::Crashes => ("Crashes", "nodes crash and restart"),
-        FaultKind::Links => ("Links", "temporarily partitioned, one-way, slow, lossy or congested"),
-        FaultKind::Messages => ("Single messages", "lost, delayed or duplicated"),
-        FaultKind::Machines => ("Machines", "pauses, slowdowns, clock skew or full disks"),
-        FaultKind::Disks => ("Disks", "wiped, corrupted, or restored from a backup"),
+        FaultGroup::Crashes => ("Crashes", "nodes crash and restart"),
+        FaultGroup::Links => {
+            ("Links", "temporarily partitioned, one-way, slow, lossy or congested")
+        }
+        FaultGroup::Messages => ("Single messages", "lost, delayed or duplicated"),
+        FaultGroup::Machines => ("Machines", "pauses, slowdowns, clock skew or full disks"),
+        FaultGroup::Disks => ("Disks", "wiped, corrupted, or restored from a backup"),
     }
 }
 

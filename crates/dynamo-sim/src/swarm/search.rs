@@ -13,9 +13,9 @@ use crate::time::{Moment, Time};
 /// How long a run goes on after its last command, so that hints are delivered and trees compared.
 const AFTERWARDS: Duration = Duration::seconds(5);
 
-/// A kind of faults.
+/// Related faults, which a search allows or forbids together.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum FaultKind {
+pub enum FaultGroup {
     /// Nodes crash and start again.
     Crashes,
     /// Links are cut, clogged, or bad for a while.
@@ -28,14 +28,14 @@ pub enum FaultKind {
     Disks,
 }
 
-impl FaultKind {
+impl FaultGroup {
     /// All of them.
-    pub const ALL: [FaultKind; 5] = [
-        FaultKind::Crashes,
-        FaultKind::Links,
-        FaultKind::Messages,
-        FaultKind::Machines,
-        FaultKind::Disks,
+    pub const ALL: [FaultGroup; 5] = [
+        FaultGroup::Crashes,
+        FaultGroup::Links,
+        FaultGroup::Messages,
+        FaultGroup::Machines,
+        FaultGroup::Disks,
     ];
 }
 
@@ -49,11 +49,11 @@ pub struct PutMix {
 }
 
 /// The run of a seed with this setup. Every seed draws which of these kinds of faults its run has.
-pub fn script_with(setup: &Setup, faults: &[FaultKind], puts: PutMix, seed: u64) -> Script {
+pub fn script_with(setup: &Setup, faults: &[FaultGroup], puts: PutMix, seed: u64) -> Script {
     let mut script = Script::new(Setup { seed: Seed(seed), ..setup.clone() });
     let mut draw = Draw::new(seed, "dare");
     let has = |kind| draw.percent(70) && faults.contains(&kind);
-    let [crashes, links, messages, machines, disks] = FaultKind::ALL.map(has);
+    let [crashes, links, messages, machines, disks] = FaultGroup::ALL.map(has);
     let mut weight =
         |is_drawn: bool, weights: &[u64]| if is_drawn { draw.pick(weights) } else { 0 };
     let mixture = Mixture {
@@ -101,7 +101,7 @@ mod tests {
     fn a_drawn_run_keeps_the_setup_and_can_be_written_and_read_back() {
         let setup = Setup { nodes: 7, ..Setup::default() };
         for seed in 0..200 {
-            let drawn = script_with(&setup, &FaultKind::ALL, PUTS, seed);
+            let drawn = script_with(&setup, &FaultGroup::ALL, PUTS, seed);
             assert_eq!(drawn.setup, Setup { seed: Seed(seed), ..setup.clone() });
             assert_eq!(drawn.to_string().parse::<Script>().as_ref(), Ok(&drawn));
         }

@@ -21,7 +21,7 @@ use crate::kit::hooks::{find, focus_first};
 use crate::kit::pane::reveal_start;
 use crate::kit::prelude::*;
 use crate::kit::tag;
-use crate::panels::bar::Fault;
+use crate::panels::bar::FaultButton;
 use crate::panels::status::{Place, StatusPanel};
 use crate::state::store::Dispatch;
 use crate::words::CREATE_A_CONFLICT;
@@ -42,14 +42,14 @@ impl Breaking {
         let has = |fault| match bar {
             Some(bar) => bar.has_fault(fault) == (*part == Part::Faults),
             // On a phone, the status has only small buttons.
-            None if fault == Fault::Restart => *part == Part::Faults,
+            None if fault == FaultButton::Restart => *part == Part::Faults,
             None => *part != Part::Rest,
         };
         let mut all = Vec::new();
-        if has(Fault::Crash) {
+        if has(FaultButton::Crash) {
             all.push(crash(shown, key));
         }
-        if has(Fault::Restart) {
+        if has(FaultButton::Restart) {
             all.push(restart(shown));
         }
         if *can_reset && props.is_grouped() {
@@ -58,10 +58,10 @@ impl Breaking {
             let slow = offers::slow_replica(view, key).map_or_else(none, Press::Do);
             all.push(Offer::new("Slow a replica", slow).shortened("Slow"));
         }
-        if has(Fault::Partition) {
+        if has(FaultButton::Partition) {
             all.push(partition(shown, key));
         }
-        if has(Fault::Conflict) && *topic == Topic::OneKey {
+        if has(FaultButton::Conflict) && *topic == Topic::OneKey {
             all.push(preset(CREATE_A_CONFLICT, Preset::Conflict).shortened("Conflict"));
         }
         if props.is_grouped() && *topic == Topic::OneKey {
