@@ -6,7 +6,8 @@
 //! | Which nodes belong to the cluster? | [`Standing`], [`has_departed`] |
 //! | What does a replica lack, and is that on its way? | [`Copies`], [`Lack`] |
 //! | What blocks a membership change? | [`Stall`] |
-//! | Which faults are active, and which of them stops a write? | [`NodeFault`], [`Obstacle`] |
+//! | Which faults are active, and which of them stops a write? | [`affected_nodes`], [`write_obstacle`] |
+//! | What ends them? | [`ending_commands`] |
 //!
 //! Who can reach whom is in [`dynamo_sim::reach`].
 
@@ -14,13 +15,17 @@ mod change;
 pub mod copies;
 mod faults;
 pub mod members;
+mod remedies;
 mod tombstones;
 
 pub use change::{Stall, unfinished};
 pub use copies::{Copies, Stored, is_write_pending};
 pub(crate) use copies::{has_siblings, stored, stores_superseded};
 pub(crate) use faults::has_outage;
-pub use faults::{NodeFault, StorageObstacle, link_resets};
+pub use faults::{
+    affected_nodes, blocks_writes, harms_other_nodes, has_fault, is_affected, write_obstacle,
+};
 pub(crate) use members::departed;
 pub use members::has_departed;
+pub use remedies::ending_commands;
 pub(crate) use tombstones::Tombstones;

@@ -78,6 +78,11 @@ impl Links {
         self.clogs.is_empty() && self.rules.is_empty()
     }
 
+    /// Whether some link is slow, or loses or duplicates messages.
+    pub fn are_degraded(&self) -> bool {
+        !self.rules.is_empty()
+    }
+
     /// Whether no link is cut, clogged or different.
     pub fn are_well(&self) -> bool {
         self.cuts.is_empty() && self.clogs.is_empty() && self.rules.is_empty()

@@ -1,10 +1,11 @@
 //! The ring in a few sentences, for screen readers.
 
-use dynamo_analysis::condition::NodeFault;
+use dynamo_analysis::condition::affected_nodes;
 use dynamo_analysis::replicas::rows;
 use dynamo_core::NodeId;
 use dynamo_session::selection::Mode;
 use dynamo_session::shown::Shown;
+use dynamo_sim::script::FaultKind;
 use itertools::Itertools;
 
 use crate::kit::text::text;
@@ -13,7 +14,7 @@ use crate::kit::text::text;
 pub(crate) fn summary(shown: &Shown) -> String {
     let view = &shown.view;
     let names = |nodes: Vec<NodeId>| nodes.into_iter().map(|it| view.name(it)).join(", ");
-    let down = names(NodeFault::Down.nodes(view));
+    let down = names(affected_nodes(view, FaultKind::Crash));
     let mut said = format!("A ring of {}", view.ring.members().len());
     said += &if down.is_empty() { ", all up.".into() } else { format!(", with {down} down.") };
     if !view.links.cuts.is_empty() {

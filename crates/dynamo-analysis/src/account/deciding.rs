@@ -253,7 +253,9 @@ impl Account {
             Claim::Faulty { .. } | Claim::Halted { why: Halt::Crashed | Halt::Paused, .. } => {
                 Some(proof)
             }
-            Claim::Halted { node, why: Halt::DiskFull } => past.full_disk(node, proof),
+            Claim::Halted { node, why: Halt::DiskFull } => {
+                past.start_of(FaultKind::FullDisk, node, proof)
+            }
             // The fault is over, and the suspicion has outlasted it.
             Claim::Skipped { by, node, why: Skip::Suspected | Skip::StillSuspected } => {
                 // It may even have ended while the node waited for the response that it had cost.

@@ -8,7 +8,7 @@ use dynamo_core::membership::Membership;
 use dynamo_core::{Change, Endpoint, Fact, History, Message, NodeId, Operation};
 use dynamo_sim::links::Links;
 use dynamo_sim::machine::MachineFault;
-use dynamo_sim::script::Setting;
+use dynamo_sim::script::{FaultChange, FaultKind, Setting};
 use dynamo_sim::trace::landmarks::Topic;
 use dynamo_sim::trace::{EventId, Trace};
 use dynamo_sim::{Command, Time, TraceEvent, View};
@@ -86,19 +86,14 @@ impl<'a> Past<'a> {
 
     /// The command that has slowed a node down.
     pub(crate) fn slowdown(self, node: NodeId, at: EventId) -> Option<EventId> {
-        let sets = |event: &TraceEvent| match fault(event)? {
-            MachineFault::Slow(times) => Some(times > 1),
-            _ => None,
-        };
-        self.state(Topic::Process(node), at, &sets)
+        self.start_of(FaultKind::Slow, node, at)
     }
 
-    /// The command that has filled a node's disk.
-    pub(crate) fn full_disk(self, node: NodeId, at: EventId) -> Option<EventId> {
-        let sets = |event: &TraceEvent| match fault(event)? {
-            MachineFault::Fill => Some(true),
-            MachineFault::Free => Some(false),
-            _ => None,
+    /// The command that has started a fault of a machine, unless another has ended it.
+    pub(crate) fn start_of(self, kind: FaultKind, node: NodeId, at: EventId) -> Option<EventId> {
+        let sets = |event: &TraceEvent| match command(event)?.fault_change()? {
+            FaultChange::Starts(started) => (started == kind).then_some(true),
+            FaultChange::Ends(ended) => (ended == kind).then_some(false),
         };
         self.state(Topic::Process(node), at, &sets)
     }

@@ -2,9 +2,10 @@
 
 use dynamo_core::membership::Membership;
 use dynamo_core::{Change, History, NodeId, Store};
+use dynamo_sim::script::FaultKind;
 use dynamo_sim::{View, reach};
 
-use super::faults::{NodeFault, StorageObstacle};
+use super::faults::{is_active, write_obstacle};
 use super::members::has_departed;
 
 /// The change that no node has completed. One that a node has only missed or forgotten is over.
@@ -25,7 +26,7 @@ pub struct Stall {
     /// The nodes that it waits for.
     pub missing: Vec<NodeId>,
     /// The node that cannot send them its keys, and why. Without one, gossip cannot reach them.
-    pub transfer: Option<(NodeId, StorageObstacle)>,
+    pub transfer: Option<(NodeId, FaultKind)>,
 }
 
 impl Stall {
@@ -41,18 +42,18 @@ impl Stall {
 
     /// Gossip takes any route, but keys need the direct link and room on a disk.
     fn of_transfer(view: &View) -> Option<Stall> {
-        if reach::are_all_open(&view.links) && NodeFault::Full.nodes(view).is_empty() {
+        if reach::are_all_open(&view.links) && !is_active(view, FaultKind::FullDisk) {
             return None;
         }
         let agreed = once_all_have_heard(view);
         let pending = agreed.agreed()?;
         let mut open = pending.moves.keys().filter(|(giver, _)| !pending.given.contains(giver));
         open.find_map(|&(giver, receiver)| {
-            let obstacle = StorageObstacle::between(view, giver, receiver)?;
+            let obstacle = write_obstacle(view, giver, receiver)?;
             // A full disk still accepts an empty range.
             let slots = view.nodes.get(&giver)?.disk.keys();
             let mut replicas = slots.filter(|slot| slot.store == Store::Main);
-            let blocks = obstacle != StorageObstacle::Full
+            let blocks = obstacle != FaultKind::FullDisk
                 || replicas.any(|slot| agreed.new_owners(giver, &slot.key).contains(&receiver));
             blocks.then(|| Stall {
                 change: pending.change.clone(),

@@ -5,7 +5,7 @@ use dynamo_sim::trace::Access;
 use dynamo_sim::view::{Flight, NodeView};
 use dynamo_sim::{View, hold, reach};
 
-use super::faults::StorageObstacle;
+use super::faults::write_obstacle;
 use super::members::{departed, has_departed};
 use super::tombstones::Tombstones;
 
@@ -150,7 +150,7 @@ impl<'a> Copies<'a> {
     /// The writes in flight and in its disk's queue that a node's replica is going to store.
     fn incoming(&self, node: NodeId) -> Vec<&'a Versions> {
         let (view, mut all) = (self.view, Vec::new());
-        if StorageObstacle::between(view, node, node).is_some() {
+        if write_obstacle(view, node, node).is_some() {
             return all;
         }
         let is_own = |slot: &Slot| slot.store == Store::Main && slot.key == *self.key;

@@ -1,122 +1,116 @@
-//! The faults that are in effect, and the commands that end them.
+//! Which faults are active, where they are, and what they do to a write.
 
 use dynamo_core::NodeId;
-use dynamo_sim::machine::{Drift, MachineFault};
-use dynamo_sim::script::LinkCommand;
+use dynamo_sim::script::FaultKind;
 use dynamo_sim::view::NodeView;
-use dynamo_sim::{Command, Script, View, reach};
+use dynamo_sim::{View, hold, reach};
 
 use super::members::has_departed;
 
-/// A fault that a node can have.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum NodeFault {
-    /// It has no process.
-    Down,
-    /// Its process stands still.
-    Paused,
-    /// Its disk refuses writes.
-    Full,
-    /// It takes longer for everything.
-    Slow,
-    /// Its clock is wrong.
-    Skewed,
+/// How a kind of fault shows in the state of the cluster.
+struct Symptoms {
+    place: Place,
+    /// Where it stops a write, if it does.
+    barrier: Option<Barrier>,
+    /// Whether it can harm a request in which its node takes no part.
+    spreads: bool,
 }
 
-impl NodeFault {
-    /// All of them, the most serious first.
-    pub const ALL: [Self; 5] = [Self::Down, Self::Paused, Self::Full, Self::Slow, Self::Skewed];
+/// Where a fault is, with the test of whether it is active there.
+enum Place {
+    Node(fn(&NodeView) -> bool),
+    Network(fn(&View) -> bool),
+    /// It is over at once, and only its damage remains.
+    Nowhere,
+}
 
-    /// Whether a machine has it, in the cluster or not.
-    pub fn is_on(self, state: &NodeView) -> bool {
-        match self {
-            NodeFault::Down => !state.is_up(),
-            NodeFault::Paused => state.machine.paused,
-            NodeFault::Full => state.machine.full,
-            NodeFault::Slow => state.machine.slow > 1,
-            NodeFault::Skewed => !state.machine.clock.is_right(),
+/// What a write needs. Where several of these fail, the first is given as the reason.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Barrier {
+    Process,
+    Link,
+    Disk,
+}
+
+fn symptoms(kind: FaultKind) -> Symptoms {
+    let hinders = |place| Symptoms { place, barrier: None, spreads: false };
+    let blocks = |barrier, place| Symptoms { place, barrier: Some(barrier), spreads: false };
+    let spreads = |place| Symptoms { place, barrier: None, spreads: true };
+    match kind {
+        FaultKind::Crash => blocks(Barrier::Process, Place::Node(|node| !node.is_up())),
+        // A write can have moved to another node before it was lost there.
+        FaultKind::DataLoss | FaultKind::BadSector => spreads(Place::Nowhere),
+        FaultKind::FullDisk => blocks(Barrier::Disk, Place::Node(|node| node.machine.full)),
+        FaultKind::Pause => blocks(Barrier::Process, Place::Node(|node| node.machine.paused)),
+        FaultKind::Slow => hinders(Place::Node(|node| node.machine.slow > 1)),
+        // The rival of a write can have another coordinator.
+        FaultKind::Clock => spreads(Place::Node(|node| !node.machine.clock.is_right())),
+        FaultKind::ReusedIdentity => hinders(Place::Node(|node| node.machine.reuses)),
+        FaultKind::Partition => {
+            blocks(Barrier::Link, Place::Network(|view| !view.links.cuts.is_empty()))
         }
-    }
-
-    /// Whether a node has it. One that has departed and is down has no fault.
-    pub fn affects(self, view: &View, node: NodeId) -> bool {
-        let Some(state) = view.nodes.get(&node) else { return false };
-        self.is_on(state) && (state.is_up() || !has_departed(view, node))
-    }
-
-    /// The nodes that it affects.
-    pub fn nodes(self, view: &View) -> Vec<NodeId> {
-        view.nodes.keys().copied().filter(|node| self.affects(view, *node)).collect()
-    }
-
-    /// The command that ends it.
-    pub fn end(self, node: NodeId) -> Command {
-        let fault = match self {
-            NodeFault::Down => return Command::Restart(node),
-            NodeFault::Paused => MachineFault::Resume,
-            NodeFault::Full => MachineFault::Free,
-            NodeFault::Slow => MachineFault::Slow(1),
-            NodeFault::Skewed => MachineFault::Clock(Drift::default()),
-        };
-        Command::Machine(node, fault)
+        FaultKind::HeldLinks => {
+            blocks(Barrier::Link, Place::Network(|view| !view.links.clogs.is_empty()))
+        }
+        FaultKind::BadLink => hinders(Place::Network(|view| view.links.are_degraded())),
+        FaultKind::Message => hinders(Place::Network(|view| hold::held(view).next().is_some())),
     }
 }
 
-/// Why one node cannot have another store something.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum StorageObstacle {
-    /// The receiver is down.
-    Down,
-    /// It is paused.
-    Paused,
-    /// A link between them is cut or held.
-    Unreachable,
-    /// Its disk is full.
-    Full,
+/// Whether a machine has a fault, in the cluster or not.
+pub fn has_fault(state: &NodeView, kind: FaultKind) -> bool {
+    match symptoms(kind).place {
+        Place::Node(is_active) => is_active(state),
+        Place::Network(_) | Place::Nowhere => false,
+    }
 }
 
-impl StorageObstacle {
-    /// The first that a write would meet. The sender may be the receiver.
-    pub fn between(view: &View, from: NodeId, to: NodeId) -> Option<StorageObstacle> {
-        let state = view.nodes.get(&to)?;
-        if NodeFault::Down.is_on(state) {
-            Some(StorageObstacle::Down)
-        } else if NodeFault::Paused.is_on(state) {
-            Some(StorageObstacle::Paused)
-        } else if from != to && !reach::are_linked(&view.links, from.into(), to.into()) {
-            Some(StorageObstacle::Unreachable)
-        } else {
-            NodeFault::Full.is_on(state).then_some(StorageObstacle::Full)
-        }
-    }
+/// Whether a node has a fault. One that has departed and is down has none.
+pub fn is_affected(view: &View, node: NodeId, kind: FaultKind) -> bool {
+    let Some(state) = view.nodes.get(&node) else { return false };
+    has_fault(state, kind) && (state.is_up() || !has_departed(view, node))
+}
 
-    /// What is said of the receiver: `is down`.
-    pub fn predicate(self) -> &'static str {
-        match self {
-            StorageObstacle::Down => "is down",
-            StorageObstacle::Paused => "is paused",
-            StorageObstacle::Unreachable => "is unreachable",
-            StorageObstacle::Full => "has a full disk",
-        }
+/// The nodes that have a fault.
+pub fn affected_nodes(view: &View, kind: FaultKind) -> Vec<NodeId> {
+    view.nodes.keys().copied().filter(|node| is_affected(view, *node, kind)).collect()
+}
+
+/// Whether a fault is active anywhere.
+pub(super) fn is_active(view: &View, kind: FaultKind) -> bool {
+    match symptoms(kind).place {
+        Place::Node(_) => view.nodes.keys().any(|node| is_affected(view, *node, kind)),
+        Place::Network(is_active) => is_active(view),
+        Place::Nowhere => false,
     }
+}
+
+/// Whether a fault keeps writes from nodes, which must catch up when it ends.
+pub fn blocks_writes(kind: FaultKind) -> bool {
+    symptoms(kind).barrier.is_some()
+}
+
+/// Whether a fault can harm a request in which its node takes no part.
+pub fn harms_other_nodes(kind: FaultKind) -> bool {
+    symptoms(kind).spreads
+}
+
+/// Why one node cannot have another store something. The sender may be the receiver, and a held
+/// link counts as a partition.
+pub fn write_obstacle(view: &View, from: NodeId, to: NodeId) -> Option<FaultKind> {
+    let receiver = view.nodes.get(&to)?;
+    let is_separated = from != to && !reach::are_linked(&view.links, from.into(), to.into());
+    let is_in_the_way = |kind: &FaultKind| match symptoms(*kind).barrier {
+        Some(Barrier::Process | Barrier::Disk) => has_fault(receiver, *kind),
+        Some(Barrier::Link) => is_separated,
+        None => false,
+    };
+    FaultKind::ALL.into_iter().filter(is_in_the_way).min_by_key(|kind| symptoms(*kind).barrier)
 }
 
 /// Whether a node of the ring or a link is out of service.
 pub(crate) fn has_outage(view: &View) -> bool {
     let mut members = view.ring.members().iter().map(|member| member.node);
     !reach::are_all_open(&view.links)
-        || members.any(|node| StorageObstacle::between(view, node, node).is_some())
-}
-
-/// For each link that a script has degraded, the command that restores it.
-pub fn link_resets(script: &Script, view: &View) -> Vec<LinkCommand> {
-    let mut resets = Vec::new();
-    for line in &script.lines {
-        let Command::Link(LinkCommand { from, to, .. }) = line.command else { continue };
-        let reset = LinkCommand::usual(from, to);
-        if view.links.rule(from, to).is_some() && !resets.contains(&reset) {
-            resets.push(reset);
-        }
-    }
-    resets
+        || members.any(|node| write_obstacle(view, node, node).is_some())
 }

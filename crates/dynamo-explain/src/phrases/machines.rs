@@ -1,8 +1,11 @@
 //! What is not usual about a node: its machine, its write buffer, its background work.
 
-use dynamo_analysis::condition::NodeFault;
+use dynamo_analysis::condition::has_fault;
 use dynamo_sim::english;
+use dynamo_sim::script::FaultKind;
 use dynamo_sim::view::NodeView;
+
+use super::fault_words::{FaultWords, SignWords};
 
 /// Something that is not usual.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -48,27 +51,10 @@ pub fn signs_with_kinds(view: &NodeView) -> Vec<(SignKind, Sign)> {
     let mut add = |kind: SignKind, word: String, said: String| {
         signs.push((kind, Sign { class: kind.class(), word, said }));
     };
-    let machine = &view.machine;
-    if NodeFault::Paused.is_on(view) {
-        add(SignKind::Machine, "paused".into(), "its process is paused".into());
+    for sign in fault_signs(view) {
+        add(SignKind::Machine, (sign.word)(view), (sign.said)(view));
     }
-    if NodeFault::Slow.is_on(view) {
-        let times = machine.slow;
-        let said = format!("it processes data {times} times slower");
-        add(SignKind::Machine, format!("slow ×{times}"), said);
-    }
-    if NodeFault::Full.is_on(view) {
-        add(SignKind::Machine, "disk full".into(), "its disk is full".into());
-    }
-    if NodeFault::Skewed.is_on(view) {
-        let drift = machine.clock.drift();
-        add(SignKind::Machine, format!("clock {drift}"), format!("its clock is skewed by {drift}"));
-    }
-    if machine.reuses {
-        let said = "it will reuse its process identity";
-        add(SignKind::Machine, "cloned".into(), said.into());
-    }
-    if machine.backed_up {
+    if view.machine.backed_up {
         add(SignKind::Machine, "backup".into(), "its disk has a backup".into());
     }
     if !view.unflushed.is_empty() {
@@ -84,6 +70,19 @@ pub fn signs_with_kinds(view: &NodeView) -> Vec<(SignKind, Sign)> {
         );
         add(SignKind::Background, format!("{slices} slices/s"), said);
     }
+    signs
+}
+
+/// The one word for the worst fault of a machine.
+pub fn worst_fault(view: &NodeView) -> Option<&'static str> {
+    fault_signs(view).into_iter().find_map(|sign| sign.brief)
+}
+
+/// The signs of a machine's faults, the worst first.
+fn fault_signs(view: &NodeView) -> Vec<SignWords> {
+    let faults = FaultKind::ALL.into_iter().filter(|kind| has_fault(view, *kind));
+    let mut signs = Vec::from_iter(faults.filter_map(|kind| FaultWords::of(kind, None).sign));
+    signs.sort_by_key(|sign| sign.rank);
     signs
 }
 

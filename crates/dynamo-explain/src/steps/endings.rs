@@ -4,7 +4,7 @@
 //! A node counts the differences that it has found, even if a disk refuses them or another exchange
 //! finds them too. So the keys are counted here, where they reach a disk.
 
-use dynamo_analysis::condition::StorageObstacle;
+use dynamo_analysis::condition::write_obstacle;
 use dynamo_core::collections::Set;
 use dynamo_core::fact::ExchangeEnd;
 use dynamo_core::{Fact, Key, NodeId, Outcome};
@@ -15,7 +15,7 @@ use super::narrator::named;
 use super::repair::refused;
 use super::timeline::{At, Timeline};
 use super::writes::{EndedWrite, Fate};
-use crate::phrases::key_words;
+use crate::phrases::{key_words, obstacle_predicate};
 
 /// Something has finished, failed or begun to wait.
 #[derive(Clone, Debug, PartialEq)]
@@ -238,9 +238,9 @@ impl Ending {
                 format!("The repair on {name} failed, because its disk was full.")
             }
             End::RepairFailed { at, has_other_ring, keys } => {
-                let reason = match StorageObstacle::between(view, self.node, at) {
+                let reason = match write_obstacle(view, self.node, at) {
                     _ if has_other_ring => "used another ring",
-                    Some(obstacle) => obstacle.predicate(),
+                    Some(obstacle) => obstacle_predicate(obstacle),
                     None => "did not respond",
                 };
                 let success = match keys {
@@ -264,8 +264,8 @@ impl Ending {
                     [key] => format!("The tombstone of {} stays", key_words(key)),
                     _ => format!("The tombstones of {} keys stay", keys.len()),
                 };
-                let fault = StorageObstacle::between(view, self.node, voter)
-                    .map(|obstacle| format!("{} and ", obstacle.predicate()))
+                let fault = write_obstacle(view, self.node, voter)
+                    .map(|obstacle| format!("{} and ", obstacle_predicate(obstacle)))
                     .unwrap_or_default();
                 format!("{subject}, because {} {fault}has not agreed.", view.name(voter))
             }

@@ -1,13 +1,13 @@
 //! Faults, and all other commands that are no requests. Their steps end at once.
 
-use dynamo_analysis::condition::NodeFault;
+use dynamo_analysis::condition::affected_nodes;
 use dynamo_analysis::overview::shares::{has_hashed_tokens, spread};
 use dynamo_analysis::overview::{Belief, Damage, Inventory, Placement, Reason};
 use dynamo_core::config::Detector;
 use dynamo_core::id::{Subject, TaskKind};
 use dynamo_core::{Change, Fact, NodeId, RequestId, Slot, Store, Strictness, Versions};
 use dynamo_sim::machine::MachineFault;
-use dynamo_sim::script::Setting;
+use dynamo_sim::script::{FaultKind, Setting};
 use dynamo_sim::trace::{Access, DiskFault, EventId, Loss, Refused};
 use dynamo_sim::{Command, Time, TraceEvent, View, english};
 
@@ -318,7 +318,7 @@ pub(super) fn disk_change(
 /// In All keys: the faults, and what they have done to the replicas.
 pub(super) fn damage(view: &View, placement: &Placement) -> Option<String> {
     let inventory = &placement.inventory;
-    let down = || NodeFault::Down.nodes(view).into_iter();
+    let down = || affected_nodes(view, FaultKind::Crash).into_iter();
     let fault = match down().count() {
         0 if view.links.cuts.is_empty() => String::new(),
         0 => format!("{} ", blocked_links(view)),
@@ -365,7 +365,7 @@ pub(super) fn damage(view: &View, placement: &Placement) -> Option<String> {
 /// The number of hints. Those on nodes that are down are stated, because their tiles show none.
 fn waiting_hints(view: &View, inventory: &Inventory) -> String {
     let total = english::counted(inventory.damage.hints, "hint");
-    let down = NodeFault::Down.nodes(view).into_iter();
+    let down = affected_nodes(view, FaultKind::Crash).into_iter();
     let holders: Vec<NodeId> = down.filter(|node| inventory.load(*node).hints > 0).collect();
     let unseen: u32 = holders.iter().map(|node| inventory.load(*node).hints).sum();
     if unseen == 0 {

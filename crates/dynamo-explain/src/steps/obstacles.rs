@@ -1,14 +1,14 @@
 //! Why a command does less than its reader expects. No record says so, but the state does.
 
-use dynamo_analysis::condition::{Stall, StorageObstacle};
+use dynamo_analysis::condition::{Stall, write_obstacle};
 use dynamo_core::message::MessageName;
 use dynamo_core::{Change, ClientId, NodeId, Timer};
 use dynamo_sim::reach::{Sides, entries, is_running};
-use dynamo_sim::script::{Driven, Workload};
+use dynamo_sim::script::{Driven, FaultKind, Workload};
 use dynamo_sim::{Setup, View, english};
 
 use super::narrator::named;
-use crate::phrases::{Names, members};
+use crate::phrases::{Names, members, obstacle_predicate};
 
 /// Why a stall blocks all changes, for the views that have room to say so.
 pub const EVERY_MEMBER: &str =
@@ -39,26 +39,25 @@ pub fn waits(view: &View, change: &Change, stall: &Stall) -> String {
 pub fn failed_transfer(view: &View, stall: &Stall) -> Option<String> {
     let (giver, obstacle) = stall.transfer?;
     let (giver, receiver) = (view.name(giver), named(view, stall.missing.iter().copied()));
-    Some(match obstacle {
-        StorageObstacle::Full => format!("{receiver} has no room for the keys of {giver}"),
-        _ => format!("{giver} cannot send its keys to {receiver}"),
-    })
+    if obstacle == FaultKind::FullDisk {
+        return Some(format!("{receiver} has no room for the keys of {giver}"));
+    }
+    Some(format!("{giver} cannot send its keys to {receiver}"))
 }
 
 /// Says so if a node's manual repair waits for a peer that cannot respond.
 pub fn repair_wait(view: &View, node: NodeId) -> Option<String> {
     let state = view.nodes.get(&node).filter(|state| state.timers.contains_key(&Timer::Repair))?;
     let (peer, _) = state.exchange?;
-    let fault = StorageObstacle::between(view, node, peer)?;
+    let fault = write_obstacle(view, node, peer)?;
     // A full disk responds until it is sent a key.
     let is_of_peer = |name: &MessageName| [name.from, name.to].contains(&peer.into());
-    if fault == StorageObstacle::Full
-        && view.flights.values().any(|flight| is_of_peer(&flight.name))
+    if fault == FaultKind::FullDisk && view.flights.values().any(|flight| is_of_peer(&flight.name))
     {
         return None;
     }
     let (name, peer) = (view.name(node), view.name(peer));
-    Some(format!("The repair on {name} waits for {peer}, which {}.", fault.predicate()))
+    Some(format!("The repair on {name} waits for {peer}, which {}.", obstacle_predicate(fault)))
 }
 
 /// A node deletes a key that has moved only after every replica has stored it once more.

@@ -1,10 +1,10 @@
 //! Ends the open faults of a run, so that a demonstration shows only its own.
 
-use dynamo_analysis::condition::{NodeFault, link_resets};
+use dynamo_analysis::condition::ending_commands;
 use dynamo_core::{Duration, NodeId, Versioning};
-use dynamo_sim::hold::{held, reference};
-use dynamo_sim::script::{MessageFault, Rate, Setting, Trigger, Workload};
-use dynamo_sim::{Command, Script, Time, View, reach};
+use dynamo_sim::hold::reference;
+use dynamo_sim::script::{FaultKind, Rate, Setting, Trigger, Workload};
+use dynamo_sim::{Command, Script, Time, View};
 
 use super::rehearsal::Rehearsal;
 
@@ -43,27 +43,34 @@ fn repairs(script: &Script, view: &View, now: Time) -> Vec<Command> {
             has_traffic = load.is_unlimited() || at.time + load.length > now;
         }
     }
-    for reset in link_resets(script, view) {
-        add(true, Command::Link(reset));
-    }
     // Other requests would repair the key, or hide the demonstration among their messages.
     add(has_traffic, Command::Workload(Workload::off()));
-    add(!reach::are_all_open(&view.links), Command::Heal);
     let settings = &view.settings;
     add(settings.loss != Rate::NEVER, Command::Set(Setting::Loss(Rate::NEVER)));
     add(settings.corruption != Rate::NEVER, Command::Set(Setting::Corruption(Rate::NEVER)));
     add(settings.capacity != 0, Command::Set(Setting::Capacity(0)));
     let uses_clocks = settings.config.versions == Versioning::Newest;
-    for &node in view.nodes.keys() {
-        for fault in NodeFault::ALL {
-            let matters = uses_clocks || fault != NodeFault::Skewed;
-            add(matters && fault.affects(view, node), fault.end(node));
+    for kind in FaultKind::ALL {
+        let matters = uses_clocks || kind != FaultKind::Clock;
+        for end in ending_commands(script, view, kind) {
+            add(matters, end);
         }
     }
-    for message in held(view).filter_map(|(_, flight)| reference(&flight.name)) {
-        add(true, Command::Message(message, MessageFault::Deliver));
-    }
+    repairs.sort_by_key(|repair| (stage(repair), repair.faulty_node()));
     repairs
+}
+
+/// The network is mended before the nodes, and held messages come last, so that they find their
+/// receivers running.
+fn stage(repair: &Command) -> u8 {
+    match repair {
+        Command::Link(_) => 0,
+        Command::Workload(_) => 1,
+        Command::Heal => 2,
+        Command::Set(_) => 3,
+        Command::Message(..) => 5,
+        _ => 4,
+    }
 }
 
 /// Whether no request, membership change, suspicion or hint is left.

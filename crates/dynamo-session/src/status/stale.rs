@@ -1,9 +1,11 @@
 //! The hints that wait, and the replicas that stay out of date, with their causes.
 
-use dynamo_analysis::condition::{NodeFault, StorageObstacle};
+use dynamo_analysis::condition::{is_affected, write_obstacle};
 use dynamo_core::{ClientId, Key, NodeId, RequestId, Store, Timer};
+use dynamo_explain::phrases::obstacle_predicate;
 use dynamo_explain::steps::obstacles::repair_wait;
 use dynamo_explain::steps::versions;
+use dynamo_sim::script::FaultKind;
 use dynamo_sim::trace::DiskFault;
 use dynamo_sim::{Command, Moment, TraceEvent, View, english};
 
@@ -50,7 +52,7 @@ fn old_copies(view: &View, survey: &Survey<'_>) -> Option<ClusterProblem> {
     };
     let obstacle = survey.misplaced.iter().find_map(|&(holder, key)| {
         view.primaries(key).into_iter().find_map(|owner| {
-            let fault = StorageObstacle::between(view, holder, owner)?.predicate();
+            let fault = obstacle_predicate(write_obstacle(view, holder, owner)?);
             Some(format!("{} {fault}, and cannot confirm its own.", view.name(owner)))
         })
     });
@@ -97,7 +99,7 @@ pub(super) fn replicas(
         let gap = own.iter().find(|gap| Some(gap.key) == focus).unwrap_or(&own[0]);
         let (name, key) = (view.name(node), quoted(gap.key));
         let mut remedies = Vec::new();
-        let has_room = !NodeFault::Full.affects(view, node);
+        let has_room = !is_affected(view, node, FaultKind::FullDisk);
         let get_helps = gap.has_prompt_source && view.settings.config.read_repair;
         if has_room && get_helps && !awaits_read_repair(view, gap) {
             let get = get_through(client, gap.key, node);
@@ -151,7 +153,7 @@ fn lack(run: &SharedRun, view: &View, gap: &Gap<'_>, keys: usize, focus: Option<
 /// Why hinted handoff does not close a gap.
 fn cause(view: &View, gap: &Gap<'_>) -> String {
     match gap.hint {
-        _ if NodeFault::Full.affects(view, gap.node) => {
+        _ if is_affected(view, gap.node, FaultKind::FullDisk) => {
             "Nothing can repair it while its disk is full.".into()
         }
         _ if awaits_read_repair(view, gap) => {

@@ -1,7 +1,8 @@
 //! One pass over all disks, which finds the replicas that differ.
 
-use dynamo_analysis::condition::{Copies, NodeFault, Stored};
+use dynamo_analysis::condition::{Copies, Stored, is_affected};
 use dynamo_core::{Key, NodeId, RequestId, Store};
+use dynamo_sim::script::FaultKind;
 use dynamo_sim::{View, reach};
 
 use super::distinct;
@@ -82,7 +83,7 @@ impl<'a> Survey<'a> {
                 copies.is_ahead(peer, node) && reach::are_connected(view, node, peer)
             });
             let has_prompt_source = sources.iter().any(|peer| {
-                !NodeFault::Slow.affects(view, *peer)
+                !is_affected(view, *peer, FaultKind::Slow)
                     && !view.nodes[&node].suspects.contains_key(peer)
             });
             let has_source = !sources.is_empty();

@@ -1,14 +1,15 @@
 //! Which kind of fault a command starts or ends.
 //!
-//! Steps, stories, playback and replays ask here. The checks and the grading keep their own lists,
-//! so that they stay independent of what they judge.
+//! [`FaultKind`] is the one classification of faults. Each question about a fault is a `match` on it
+//! without a wildcard, so the compiler lists what a new one needs. The checks and the grading keep
+//! their own lists, so that they stay independent of what they judge.
 
 use dynamo_core::NodeId;
 
 use super::{Command, LinkCommand, MessageFault, Setup};
 use crate::machine::{Drift, MachineFault};
 
-/// A way in which a command breaks the cluster.
+/// A way in which a command breaks the cluster. A new one also belongs in [`FaultKind::ALL`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FaultKind {
     /// A process dies, and its disk stays.
@@ -35,6 +36,24 @@ pub enum FaultKind {
     BadLink,
     /// One message is lost, delayed or duplicated.
     Message,
+}
+
+impl FaultKind {
+    /// All of them, the most serious first. The status lists them in this order.
+    pub const ALL: [FaultKind; 12] = [
+        FaultKind::Crash,
+        FaultKind::DataLoss,
+        FaultKind::BadSector,
+        FaultKind::Partition,
+        FaultKind::HeldLinks,
+        FaultKind::Pause,
+        FaultKind::FullDisk,
+        FaultKind::Slow,
+        FaultKind::Clock,
+        FaultKind::ReusedIdentity,
+        FaultKind::BadLink,
+        FaultKind::Message,
+    ];
 }
 
 /// What a command does to a fault.
@@ -112,7 +131,20 @@ impl Command {
             | Command::Restart(node)
             | Command::Rot(node, _)
             | Command::Machine(node, _) => Some(node),
-            _ => None,
+            Command::CrashZone(_)
+            | Command::RestartZone(_)
+            | Command::Cut(_)
+            | Command::Clog(_)
+            | Command::Heal
+            | Command::HealLinks(_)
+            | Command::Link(_)
+            | Command::Message(..)
+            | Command::Operation(_)
+            | Command::Workload(_)
+            | Command::Set(_)
+            | Command::Membership { .. }
+            | Command::Gossip(..)
+            | Command::Repair(_) => None,
         }
     }
 
@@ -120,17 +152,24 @@ impl Command {
     #[doc(hidden)]
     pub fn ends(&self, fault: &Command, setup: &Setup) -> bool {
         use FaultChange::{Ends, Starts};
-        use FaultKind::{Crash, DataLoss, HeldLinks, Partition, Pause};
+        use FaultKind::{Crash, DataLoss, Partition, Pause};
         let (Some(change), Some(kind)) = (self.fault_change(), fault.started_fault()) else {
             return false;
         };
-        match (change, kind) {
-            (Ends(Partition), Partition | HeldLinks) => true,
+        let has_same_target = || self.has_target_of(fault, setup);
+        match kind {
+            FaultKind::Partition | FaultKind::HeldLinks => change == Ends(Partition),
+            FaultKind::Crash | FaultKind::DataLoss => change == Ends(Crash) && has_same_target(),
             // The pause dies with its process.
-            (Ends(Crash), Crash | DataLoss) | (Starts(Crash | DataLoss), Pause) => {
-                self.has_target_of(fault, setup)
+            FaultKind::Pause => {
+                matches!(change, Ends(Pause) | Starts(Crash | DataLoss)) && has_same_target()
             }
-            _ => change == Ends(kind) && self.has_target_of(fault, setup),
+            FaultKind::FullDisk
+            | FaultKind::Slow
+            | FaultKind::Clock
+            | FaultKind::BadLink
+            | FaultKind::Message => change == Ends(kind) && has_same_target(),
+            FaultKind::BadSector | FaultKind::ReusedIdentity => false,
         }
     }
 
@@ -149,6 +188,26 @@ impl Command {
                 single.faulty_node().is_some_and(|node| setup.zone(node) == Some(zone))
             }
             _ => self.faulty_node() == other.faulty_node(),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::script::COMMANDS;
+
+    /// The compiler cannot tell that a kind is missing from the list.
+    #[test]
+    fn the_list_of_all_kinds_has_every_fault_that_a_command_starts() {
+        // These examples are lists of several commands.
+        let is_list = |name| ["crash", "restart", "set"].contains(&name);
+        let examples =
+            COMMANDS.iter().filter(|spec| !is_list(spec.name)).map(|spec| spec.example());
+        for line in examples.chain(["crash n1"]) {
+            let command: Command = line.parse().expect(line);
+            let Some(kind) = command.started_fault() else { continue };
+            assert!(FaultKind::ALL.contains(&kind), "{line}");
         }
     }
 }

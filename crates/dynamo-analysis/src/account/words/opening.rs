@@ -132,6 +132,14 @@ fn lasting_suspicion(fault: FaultKind) -> &'static str {
         FaultKind::Partition => "still suspected after the partition",
         FaultKind::Pause => "still suspected after a pause",
         FaultKind::Slow => "still suspected after being slow",
-        _ => "still suspected after a crash",
+        FaultKind::Crash
+        | FaultKind::DataLoss
+        | FaultKind::BadSector
+        | FaultKind::FullDisk
+        | FaultKind::Clock
+        | FaultKind::ReusedIdentity
+        | FaultKind::HeldLinks
+        | FaultKind::BadLink
+        | FaultKind::Message => "still suspected after a crash",
     }
 }

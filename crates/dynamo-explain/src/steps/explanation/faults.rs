@@ -1,13 +1,14 @@
 //! The faults behind a wrong result, as the first sentence of its story.
 
 use dynamo_analysis::account::{Account, Claim, Fault, Origin, Words};
+use dynamo_analysis::condition::harms_other_nodes;
 use dynamo_check::audit::Flag;
 use dynamo_core::{Endpoint, NodeId};
-use dynamo_sim::script::{Cut, FaultKind, MessageFault};
+use dynamo_sim::script::FaultKind;
 use dynamo_sim::trace::{EventId, Trace};
-use dynamo_sim::{Command, TraceEvent, View};
+use dynamo_sim::{TraceEvent, View};
 
-use crate::phrases::Names;
+use crate::phrases::{CauseWords, FaultWords, Names};
 use crate::steps::narrator::nodes;
 
 /// What is said about a fault.
@@ -60,11 +61,8 @@ pub(crate) fn describe(
 /// Whether a fault struck a node that took part in neither request. Under traffic a replay can
 /// confirm such a fault, because it changes the load balancer's draws.
 fn is_bystander(trace: &Trace, id: EventId, origin: Origin, involved: &[NodeId]) -> bool {
-    match origin.kind {
-        // The write can have moved to another node, and its rival can have another coordinator.
-        FaultKind::DataLoss | FaultKind::BadSector | FaultKind::Clock => false,
-        _ => struck_node(trace, id).is_some_and(|node| !involved.contains(&node)),
-    }
+    !harms_other_nodes(origin.kind)
+        && struck_node(trace, id).is_some_and(|node| !involved.contains(&node))
 }
 
 /// The crashes of the primaries that had a write when a get missed it.
@@ -144,32 +142,10 @@ impl Wording<'_> {
             Some(TraceEvent::CommandApplied { command, .. }) => Some(command),
             _ => None,
         };
-        let text = |text: &str| Clause::Text(text.into());
-        match (kind, command) {
-            (FaultKind::Crash, _) => self.crash(id, node),
-            (FaultKind::DataLoss | FaultKind::BadSector, _) => action("lost data"),
-            (FaultKind::FullDisk, _) => {
-                Clause::Predicate("had a full disk".into(), "had full disks".into())
-            }
-            (FaultKind::Clock, _) => {
-                Clause::Predicate("had a wrong clock".into(), "had wrong clocks".into())
-            }
-            (FaultKind::Pause, _) => state("paused"),
-            (FaultKind::Slow, _) => state("slow"),
-            (FaultKind::ReusedIdentity, _) => state("cloned"),
-            (FaultKind::Partition, Some(Command::Cut(Cut::OneWay(..)))) => {
-                text("a link worked only one way")
-            }
-            (FaultKind::Partition, _) => text("the network was partitioned"),
-            (FaultKind::HeldLinks, _) => text("the network held messages back"),
-            (FaultKind::BadLink, _) => text("a link was degraded"),
-            (FaultKind::Message, Some(Command::Message(_, MessageFault::Lose))) => {
-                text("a message was lost")
-            }
-            (FaultKind::Message, Some(Command::Message(_, MessageFault::Copy(_)))) => {
-                text("a message was duplicated")
-            }
-            (FaultKind::Message, _) => text("a message was delayed"),
+        match FaultWords::of(kind, command).cause {
+            CauseWords::Nodes(forms) => Clause::Predicate(forms.one.into(), forms.several.into()),
+            CauseWords::Clause(text) => Clause::Text(text.into()),
+            CauseWords::Outage => self.crash(id, node),
         }
     }
 

@@ -9,6 +9,7 @@ use dynamo_sim::{Command, TraceEvent, View, english};
 
 use super::plot::{Event, Kind};
 use super::{Author, holders};
+use crate::phrases::{FaultWords, MACHINE_TITLE};
 use crate::steps::writes::{EndedWrite, Fate};
 use crate::walkthrough::{WhyLine, WhyStep};
 
@@ -77,17 +78,15 @@ impl Author<'_> {
             Kind::Revival(value) => {
                 format!("{} brings {} back", self.mechanism(event.records[0]), self.name(value))
             }
-            Kind::Partition if event.records.iter().all(|id| self.is_one_way(*id)) => {
-                "A link works only one way".into()
+            Kind::Partition => {
+                let cut = self.one_way_cut(event);
+                FaultWords::of(FaultKind::Partition, cut).title.one.into()
             }
-            Kind::Partition => "The network splits".into(),
             Kind::Heal => "The network heals".into(),
             Kind::Membership => "The ring changes".into(),
-            Kind::Slow if event.records.len() > 1 => "Nodes slow down".into(),
-            Kind::Slow => "A node slows down".into(),
             Kind::Setting => "A setting changes".into(),
-            Kind::Network => "The network has a fault".into(),
-            Kind::Machine | Kind::Put(_) | Kind::Get(_) => "A machine has a fault".into(),
+            Kind::Fault(title) => title.for_count(event.records.len()).into(),
+            Kind::Put(_) | Kind::Get(_) => MACHINE_TITLE.one.into(),
         }
     }
 
@@ -142,11 +141,15 @@ impl Author<'_> {
         self.diagnosis.faults.iter().any(|id| self.event(*id) == Some(&crash))
     }
 
-    fn is_one_way(&self, id: EventId) -> bool {
-        matches!(
-            self.event(id),
-            Some(TraceEvent::CommandApplied { command: Command::Cut(Cut::OneWay(..)), .. })
-        )
+    /// A command of a partition, if all of them block only one direction.
+    fn one_way_cut(&self, event: &Event) -> Option<&Command> {
+        let mut last = None;
+        for id in &event.records {
+            let TraceEvent::CommandApplied { command, .. } = self.event(*id)? else { return None };
+            let Command::Cut(Cut::OneWay(..)) = command else { return None };
+            last = Some(command);
+        }
+        last
     }
 
     /// What some nodes store of the key. `verbs` are for one node and for several.

@@ -11,6 +11,7 @@ use dynamo_sim::{Command, TraceEvent};
 use itertools::Itertools;
 
 use super::{Author, puts_in};
+use crate::phrases::{FaultWords, Forms, MACHINE_TITLE};
 use crate::steps::explanation::opening;
 use crate::steps::writes::{EndedWrite, Fate};
 use crate::walkthrough::line::left_by_crash;
@@ -34,10 +35,9 @@ pub(super) enum Kind {
     Partition,
     Heal,
     Membership,
-    Slow,
-    Machine,
+    /// Any other fault, with its title.
+    Fault(Forms),
     Setting,
-    Network,
     /// A fallback deletes its hint with this put.
     Handoff(RequestId),
     /// Nodes collect the tombstone of `delete`, while others still have `value`.
@@ -282,24 +282,17 @@ fn kind_of_step(event: &TraceEvent) -> Kind {
         TraceEvent::CommandApplied { command: Command::Set(_), .. } => Kind::Setting,
         TraceEvent::CommandApplied { command, .. } => match command.fault_change() {
             Some(FaultChange::Starts(kind) | FaultChange::Ends(kind)) => step_of_fault(kind),
-            None => Kind::Machine,
+            None => Kind::Fault(MACHINE_TITLE),
         },
-        _ => Kind::Machine,
+        _ => Kind::Fault(MACHINE_TITLE),
     }
 }
 
+/// The steps of crashes and of lost data come from their effects, and not their commands.
 fn step_of_fault(kind: FaultKind) -> Kind {
-    match kind {
-        FaultKind::Partition => Kind::Partition,
-        FaultKind::HeldLinks | FaultKind::BadLink | FaultKind::Message => Kind::Network,
-        FaultKind::Slow => Kind::Slow,
-        // The steps of crashes and of lost data come from their effects, and not their commands.
-        FaultKind::Crash
-        | FaultKind::DataLoss
-        | FaultKind::BadSector
-        | FaultKind::FullDisk
-        | FaultKind::Pause
-        | FaultKind::Clock
-        | FaultKind::ReusedIdentity => Kind::Machine,
+    // A story also tells when a partition heals.
+    if kind == FaultKind::Partition {
+        return Kind::Partition;
     }
+    Kind::Fault(FaultWords::of(kind, None).title)
 }

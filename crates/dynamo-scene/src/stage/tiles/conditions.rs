@@ -1,8 +1,9 @@
 //! What is wrong with a node that is up, in words that are seen at any size.
 
+use dynamo_analysis::condition::Copies;
 use dynamo_analysis::condition::copies::stores_superseded;
-use dynamo_analysis::condition::{Copies, NodeFault};
 use dynamo_core::NodeId;
+use dynamo_explain::phrases::machines::worst_fault;
 use dynamo_sim::reach;
 use dynamo_sim::view::NodeView;
 
@@ -36,18 +37,7 @@ pub(super) fn missing_sibling(scene: &Scene<'_>, node: NodeId, state: &NodeView)
     )
 }
 
-/// The one word for the worst fault of a machine.
-pub(super) fn word(state: &NodeView) -> Option<&'static str> {
-    let all = [
-        (NodeFault::Paused, "paused"),
-        (NodeFault::Slow, "slow"),
-        (NodeFault::Full, "full"),
-        (NodeFault::Skewed, "skew"),
-    ];
-    all.into_iter().find_map(|(fault, word)| fault.is_on(state).then_some(word))
-}
-
-/// Writes that word beside each node whose tile has no line for it. The tiles begin with the nodes.
+/// Writes the worst fault beside each node whose tile has no line for it. The tiles begin with the nodes.
 pub(in crate::stage) fn paint(
     scene: &Scene<'_>,
     tiles: &[Tile],
@@ -56,7 +46,7 @@ pub(in crate::stage) fn paint(
 ) {
     for (state, tile) in scene.view.nodes.values().zip(tiles) {
         let is_needed = state.is_up() && tile.detail < Detail::Dot && !tile.shows_notes();
-        let Some(word) = word(state).filter(|_| is_needed) else { continue };
+        let Some(word) = worst_fault(state).filter(|_| is_needed) else { continue };
         let places = beside(tile.area, (text_width(word, SMALLEST), 13.0), 2.5);
         if let Some(area) = room.take_clear(places).or_else(|| room.take(places)) {
             let id = format!("condition.{}", tile.content.id);

@@ -15,7 +15,7 @@ use dynamo_explain::phrases::{Names, machines, members, shortened};
 use dynamo_sim::english;
 use dynamo_sim::view::NodeView;
 
-use super::conditions::{missing_sibling, word};
+use super::conditions::missing_sibling;
 use super::content::{Content, Group, Note, State, Style};
 use crate::layout::plan::Form;
 use crate::palette::node_class;
@@ -266,7 +266,7 @@ fn conditions(scene: &Scene<'_>, node: NodeId, state: &NodeView) -> Vec<Note> {
         let title = format!("{}: {}", scene.view.name(node), sign.said);
         let mut note =
             Note::new(format!("sign{index}"), Style::Sign(kind), sign.word).titled(title);
-        note.texts.extend(word(state).filter(|_| index == 0).map(String::from));
+        note.texts.extend(machines::worst_fault(state).filter(|_| index == 0).map(String::from));
         notes.push(if kind == SignKind::Machine { note } else { note.optional() });
     }
     notes

@@ -1,8 +1,8 @@
 //! The faults that a replay can do without: their lines in a script, and their names.
 
-use dynamo_explain::phrases::Names;
+use dynamo_explain::phrases::{FaultWords, Names};
 use dynamo_sim::english::instant;
-use dynamo_sim::script::{Cut, FaultKind, MessageFault, Trigger};
+use dynamo_sim::script::{Cut, FaultKind, Trigger};
 use dynamo_sim::{Command, Script, english};
 
 /// One fault from its start to its end, by the indices of its lines.
@@ -109,8 +109,7 @@ fn words(script: &Script, line: usize) -> Option<(String, &'static str)> {
     let target = match command {
         Command::CrashZone(zone) => format!("zone {zone}"),
         Command::Cut(Cut::OneWay(from, to)) => {
-            let link = format!("the link from {} to {}", names.list(from), names.list(to));
-            return Some((link, "been blocked"));
+            format!("the link from {} to {}", names.list(from), names.list(to))
         }
         Command::Link(link) => {
             format!("the link from {} to {}", names.list(&[link.from]), names.list(&[link.to]))
@@ -121,21 +120,6 @@ fn words(script: &Script, line: usize) -> Option<(String, &'static str)> {
             None => "the network".into(),
         },
     };
-    Some(match command.started_fault()? {
-        FaultKind::Crash => (target, "crashed"),
-        FaultKind::DataLoss | FaultKind::BadSector => (target, "lost data"),
-        FaultKind::FullDisk => (format!("{target}’s disk"), "been full"),
-        FaultKind::Pause => (target, "been paused"),
-        FaultKind::Slow => (target, "been slow"),
-        FaultKind::Clock => (format!("{target}’s clock"), "been wrong"),
-        FaultKind::ReusedIdentity => (target, "been cloned"),
-        FaultKind::Partition => (target, "been partitioned"),
-        FaultKind::HeldLinks => (target, "held messages back"),
-        FaultKind::BadLink => (target, "been degraded"),
-        FaultKind::Message => match command {
-            Command::Message(_, MessageFault::Lose) => (target, "been lost"),
-            Command::Message(_, MessageFault::Copy(_)) => (target, "been duplicated"),
-            _ => (target, "been delayed"),
-        },
-    })
+    let words = FaultWords::of(command.started_fault()?, Some(command)).what_if;
+    Some((target + words.part, words.predicate))
 }

@@ -1,7 +1,8 @@
 //! The results that playback waits for after a command.
 
+use dynamo_analysis::condition::blocks_writes;
 use dynamo_core::{NodeId, RequestId};
-use dynamo_sim::script::{FaultChange, FaultKind};
+use dynamo_sim::script::FaultChange;
 use dynamo_sim::{Command, View};
 
 use crate::trace::{cluster, hold};
@@ -71,6 +72,5 @@ impl Awaited {
 
 /// Whether a command ends a fault that has kept writes from nodes, which can now catch up.
 fn makes_nodes_reachable(command: &Command) -> bool {
-    use FaultKind::{Crash, FullDisk, Partition, Pause};
-    matches!(command.fault_change(), Some(FaultChange::Ends(Crash | Partition | Pause | FullDisk)))
+    matches!(command.fault_change(), Some(FaultChange::Ends(kind)) if blocks_writes(kind))
 }
