@@ -1,5 +1,5 @@
 //! Same run, same bytes: twice in one process, as committed, and, by tests/browser, in Chromium.
-//! `cargo xtask transcripts --write` rewrites the committed hashes, if a change is meant.
+//! `UPDATE_EXPECT=1 cargo test` rewrites the committed hashes, if a change is meant.
 
 use std::fmt::Write;
 

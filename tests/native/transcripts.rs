@@ -1,5 +1,5 @@
 //! Every committed transcript is what its script does today.
-//! `cargo xtask transcripts --write` rewrites them; the difference is for the author to read.
+//! `UPDATE_EXPECT=1 cargo test` rewrites them; the difference is for the author to read.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -15,6 +15,7 @@ use dynamo_sim::trace::Ended;
 use dynamo_sim::{Moment, Time, hold};
 
 use crate::integration::driver::{after, caption, view};
+use expect_test::expect_file;
 use itertools::Itertools;
 
 use super::insights::assert_true;
@@ -53,7 +54,7 @@ fn stage_words(session: &Session) -> String {
     [("laptop", Size::new(838.0, 540.0)), ("phone", Size::new(390.0, 320.0))].map(line).concat()
 }
 
-/// `tour.txt` has every stop as a visitor reads it, and `UPDATE_STOPS=1` rewrites it.
+/// `tour.txt` has every stop as a visitor reads it, and `UPDATE_EXPECT=1` rewrites it.
 #[test]
 fn the_button_alone_tells_the_story_in_at_most_36_presses_and_six_minutes() {
     let (mut session, mut chapters, mut seconds) = (enter(Chapter::Handoff), Vec::new(), 0.0);
@@ -87,12 +88,7 @@ fn the_button_alone_tells_the_story_in_at_most_36_presses_and_six_minutes() {
         // Two seconds to read the button and press it.
         (session, seconds) = (session.reduce(Touring::Next), seconds + 2.0);
     }
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/tour.txt");
-    if std::env::var_os("UPDATE_STOPS").is_some() {
-        std::fs::write(path, &snapshot).expect("a writable file");
-    }
-    let recorded = std::fs::read_to_string(path).expect("the recorded tour");
-    assert_eq!(snapshot.lines().collect_vec(), recorded.lines().collect_vec());
+    expect_file![concat!(env!("CARGO_MANIFEST_DIR"), "/tests/tour.txt")].assert_eq(&snapshot);
     assert_terms_are_defined_where_they_first_appear(&told);
     assert!(chapters.into_iter().dedup().eq(Chapter::all()));
     assert!(words as f64 / watching * 60.0 <= 250.0, "{words} words in {watching} s");

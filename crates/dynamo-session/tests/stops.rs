@@ -1,5 +1,5 @@
 //! Where playback stops in every example, lesson and chapter. `stops.txt` records the moments, and
-//! `UPDATE_STOPS=1` rewrites it.
+//! `UPDATE_EXPECT=1` rewrites it.
 #![cfg(not(target_arch = "wasm32"))]
 
 use std::fmt::Write;
@@ -11,6 +11,7 @@ use dynamo_session::tour::examples::RUNS;
 use dynamo_session::trace::order::Way;
 use dynamo_session::trace::stops::Stop;
 use dynamo_sim::Moment;
+use expect_test::expect_file;
 
 use crate::integration::driver::{after, asked, until};
 
@@ -42,15 +43,7 @@ fn examples_lessons_and_chapters_stop_where_they_did() {
         .chain(lessons.map(|it| format!("#lesson={}", it.name)))
         .chain(Chapter::all().map(|it| format!("#chapter={}", it.name())));
     let found: String = addresses.map(|it| stops(&it)).collect();
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/stops.txt");
-    if std::env::var_os("UPDATE_STOPS").is_some() {
-        std::fs::write(path, &found).expect("a writable file");
-    }
-    let recorded = std::fs::read_to_string(path).expect("the recorded stops");
-    for (found, recorded) in found.lines().zip(recorded.lines()) {
-        assert_eq!(found, recorded);
-    }
-    assert_eq!(found.lines().count(), recorded.lines().count());
+    expect_file![concat!(env!("CARGO_MANIFEST_DIR"), "/tests/stops.txt")].assert_eq(&found);
 }
 
 #[test]

@@ -4,17 +4,6 @@ use crate::Outcome;
 use crate::shell::{self, command};
 use crate::tools::{self, Tool};
 
-/// Runs the tests that compare the committed transcripts and hashes with today's, or rewrite them.
-pub fn transcripts(writes: bool) -> Outcome {
-    let mut test = command("cargo");
-    test.args(["test", "--quiet", "--package", "dynamo-tests", "--test", "native", "--"]);
-    test.args(["transcripts::", "replay::"]);
-    if writes {
-        test.env("UPDATE_EXPECT", "1");
-    }
-    shell::run(&mut test)
-}
-
 /// The verb `fuzz`.
 pub fn fuzz(args: &[String]) -> Outcome {
     tools::ensure(&[Tool::CargoFuzz])?;

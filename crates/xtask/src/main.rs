@@ -65,12 +65,6 @@ enum Subcommand {
     /// Plant the bugs of tests/planted-bugs.txt in a copy of the core, and report which ones random
     /// runs find in each of three seed ranges.
     Bugs(bugs::Options),
-    /// Compare the committed transcripts with the current engine.
-    Transcripts {
-        /// Update them instead.
-        #[arg(long)]
-        write: bool,
-    },
     /// Regenerate the images in the README and the manual.
     Picture,
     /// Regenerate the licence notices of the page after a change of its dependencies.
@@ -107,7 +101,6 @@ fn main() -> ExitCode {
         Subcommand::Bench(options) => bench::run(&options),
         Subcommand::Shots { scenes } => browser::shots(&scenes),
         Subcommand::Bugs(options) => bugs::run(&options),
-        Subcommand::Transcripts { write } => engine::transcripts(write),
         Subcommand::Picture => browser::picture(),
         Subcommand::Licenses => licenses::write(),
         Subcommand::Fuzz { args } => engine::fuzz(&args),

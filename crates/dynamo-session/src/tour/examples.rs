@@ -1,5 +1,5 @@
 //! The examples. Their scripts are in `examples/`. Most have a transcript of the same
-//! name in `tests/transcripts`, which `cargo xtask transcripts --write` generates from the script.
+//! name in `tests/transcripts`, which `UPDATE_EXPECT=1 cargo test` generates from the script.
 
 use dynamo_core::wire;
 use dynamo_lab::health::variant::Variant;
