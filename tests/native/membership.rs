@@ -1,7 +1,6 @@
 //! A cluster that grows node by node; and no node is special.
 
 mod guarantees;
-mod search;
 
 use std::fmt::Write;
 

@@ -1,7 +1,5 @@
 //! A workload: how many operations it brings, of whom, for what, and that it is a run like others.
 
-mod health;
-
 use std::collections::BTreeMap;
 
 use dynamo_check::findings;

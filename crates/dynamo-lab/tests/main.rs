@@ -3,8 +3,10 @@
 mod audit;
 mod counts;
 mod diagnosis;
+mod health;
 mod laboratory;
 mod pictures;
 mod published;
 mod risks;
 mod search;
+mod truncation;

@@ -1,10 +1,9 @@
 //! The integration tests, in one binary because each binary is linked with every dependency.
 
 mod captions;
+mod errors;
 mod imports;
-mod models;
-mod notation;
+mod palette;
 mod ring;
 mod scenes;
 mod sequence_diagram;
-mod why;

@@ -8,6 +8,8 @@ mod mistakes;
 mod models;
 mod reach;
 mod short_forms;
+mod swarm;
 mod textbook;
 mod typed;
+mod wire_format;
 mod work;

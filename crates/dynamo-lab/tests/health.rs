@@ -8,7 +8,10 @@ use dynamo_lab::measure::{Measure, measure};
 use dynamo_scene::shape::Point;
 use dynamo_sim::{Run, Time, TraceEvent, transcript};
 
-use super::play;
+fn play(lines: &str) -> Run {
+    let script = format!("dynamo 1\nsetup nodes=5 n=3 r=2 w=2 seed=7\n{lines}").parse();
+    Run::new(script.unwrap_or_else(|error| panic!("{error}")))
+}
 
 const OUTAGE: &str = "at 0s workload clients=3 rate=50 reads=0.5 keys=20 length=30s
 at 5s crash n2
