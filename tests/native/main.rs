@@ -16,7 +16,6 @@ mod pitfalls;
 mod planted;
 mod released;
 mod replay;
-mod rooms;
 mod tables;
 mod text_form;
 mod textbook;

@@ -2,7 +2,6 @@
 
 mod captions;
 mod errors;
-mod imports;
 mod palette;
 mod ring;
 mod scenes;

@@ -1,9 +1,12 @@
-//! Imports in the page and its state point down, and no files import each other in a cycle.
+//! Imports inside a crate point one way, and form no cycle.
 
-use std::collections::{BTreeMap, BTreeSet};
+mod graph;
+
 use std::fs;
-use std::path::Path;
 
+use graph::{Graph, among, cyclic, imports, in_repository, module_of, modules, paths, top};
+
+const CHECK: &str = "crates/dynamo-check/src";
 const PAGE: &str = "web/src";
 const SESSION: &str = "crates/dynamo-session/src";
 
@@ -35,47 +38,6 @@ const SUBJECTS: [&str; 15] = [
     "address",
 ];
 
-/// Collects the code of each module, without its tests, under names such as `trace::index`.
-fn read(folder: &Path, prefix: &str, modules: &mut BTreeMap<String, String>) {
-    for entry in fs::read_dir(folder).expect("a folder") {
-        let path = entry.expect("an entry").path();
-        let name = format!("{prefix}{}", path.file_stem().expect("a name").display());
-        if path.is_dir() {
-            read(&path, &format!("{name}::"), modules);
-        } else {
-            let text = fs::read_to_string(&path).expect("a source file");
-            modules.insert(name, text.split("#[cfg(test)]").next().unwrap_or_default().into());
-        }
-    }
-}
-
-/// The paths that follow a prefix, with lists in braces expanded.
-fn paths(code: &str, prefix: &str) -> Vec<String> {
-    let expand = |rest: &str| {
-        let end = rest.find(|c: char| !c.is_alphanumeric() && c != '_' && c != ':');
-        let (path, rest) = rest.split_at(end.unwrap_or(0));
-        let list = rest.strip_prefix('{').and_then(|it| it.split('}').next()).unwrap_or_default();
-        list.split(',').map(|item| format!("{path}{}::", item.trim())).collect::<Vec<_>>()
-    };
-    code.split(prefix).skip(1).flat_map(expand).collect()
-}
-
-/// What each module imports, apart from the modules that it is a part of.
-fn imports(folder: &str) -> BTreeMap<String, BTreeSet<String>> {
-    let mut modules = BTreeMap::new();
-    read(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../..").join(folder), "", &mut modules);
-    let is_in = |path: &str, module: &str| path.starts_with(&format!("{module}::"));
-    let of = |(name, code): (&String, &String)| {
-        let parent = name.rsplit_once("::").map_or("", |(parent, _)| parent);
-        let siblings = paths(code, "super::").into_iter().map(|it| format!("{parent}::{it}"));
-        let children = paths(code, "\nmod ").into_iter().map(|it| format!("{name}::{it}"));
-        let all = paths(code, "crate::").into_iter().chain(siblings).chain(children);
-        let used = all.filter_map(|path| modules.keys().rfind(|it| is_in(&path, it)).cloned());
-        (name.clone(), used.filter(|it| it != name && !is_in(name, it)).collect())
-    };
-    modules.iter().map(of).collect()
-}
-
 #[test]
 fn imports_point_down() {
     let imports = imports(PAGE);
@@ -83,7 +45,7 @@ fn imports_point_down() {
     let layer = |top| LAYERS.iter().position(|it| it.contains(&top)).expect("a listed module");
     for (module, used) in &imports {
         for other in used {
-            let [from, to] = [module, other].map(|it| it.split("::").next().unwrap_or_default());
+            let [from, to] = [top(module), top(other)];
             assert!(from == to || layer(to) < layer(from), "{module} imports {other}");
         }
     }
@@ -91,10 +53,8 @@ fn imports_point_down() {
 
 #[test]
 fn the_folders_of_the_session_import_one_way() {
-    let place = |module: &str| {
-        let folder = module.split("::").next().unwrap_or_default();
-        SUBJECTS.iter().position(|it| *it == folder).expect("a listed folder")
-    };
+    let place =
+        |module: &str| SUBJECTS.iter().position(|it| *it == top(module)).expect("a listed folder");
     let imports = imports(SESSION);
     assert!(imports["session"].contains("document::player"));
     for (module, used) in &imports {
@@ -104,16 +64,62 @@ fn the_folders_of_the_session_import_one_way() {
     }
 }
 
-fn assert_no_cycle(mut left: BTreeMap<String, BTreeSet<String>>) {
-    while !left.is_empty() {
-        let names: BTreeSet<String> = left.keys().cloned().collect();
-        left.retain(|_, used| !used.is_disjoint(&names));
-        assert!(left.len() < names.len(), "a cycle among {names:?}");
+#[test]
+fn dynamo_check_imports_only_from_the_layers_that_its_documentation_allows() {
+    let docs = fs::read_to_string(in_repository(CHECK).join("lib.rs")).expect("readable");
+    let rows = docs.lines().filter(|it| it.starts_with("//! |")).skip(2);
+    let layers: Vec<&str> = rows.filter_map(|it| it.split('|').nth(3)).collect();
+    assert_eq!(layers.len(), 4);
+    // A name stands for a file and its folder, unless the table lists them separately.
+    let layer = |module: &str| {
+        let name = top(module);
+        let suffix = if module.contains("::") { "/" } else { ".rs" };
+        let entries = [format!("`{name}`"), format!("`{name}{suffix}`")];
+        layers.iter().position(|row| entries.iter().any(|it| row.contains(it)))
+    };
+    let modules = modules(CHECK);
+    for (module, code) in &modules {
+        let own = layer(module);
+        assert!(own.is_some(), "{module} is in no layer");
+        for path in paths(module, code) {
+            let other = module_of(&modules, &path).map_or("lib", String::as_str);
+            assert!(layer(other) <= own, "{module} imports {path}");
+        }
     }
+}
+
+fn assert_no_cycle(place: &str, graph: Graph) {
+    assert!(graph.values().any(|used| !used.is_empty()), "{place}: no import was recognized");
+    let cyclic = cyclic(graph);
+    assert!(cyclic.is_empty(), "{place}: a cycle among {cyclic:#?}");
 }
 
 #[test]
 fn no_files_import_each_other_in_a_cycle() {
-    assert_no_cycle(imports(PAGE));
-    assert_no_cycle(imports(SESSION));
+    assert_no_cycle(PAGE, imports(PAGE));
+    assert_no_cycle(SESSION, imports(SESSION));
+}
+
+#[test]
+fn the_top_modules_of_a_crate_have_no_import_cycle() {
+    for name in ["core", "merge", "sim", "analysis", "check", "explain", "scene"] {
+        assert_no_cycle(name, among(&imports(&format!("crates/dynamo-{name}/src")), ""));
+    }
+}
+
+#[test]
+fn the_layout_and_the_stage_have_no_import_cycle() {
+    let imports = imports("crates/dynamo-scene/src");
+    for prefix in [
+        "layout::",
+        "stage::",
+        "stage::gestures::",
+        "stage::messages::",
+        "stage::overview::",
+        "stage::parts::",
+        "stage::ring::",
+        "stage::tiles::",
+    ] {
+        assert_no_cycle(prefix, among(&imports, prefix));
+    }
 }
