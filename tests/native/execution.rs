@@ -3,11 +3,10 @@
 use dynamo_core::{Duration, Key, NodeId, Operation, wire};
 use dynamo_sim::trace::Access;
 use dynamo_sim::{Moment, Run, Script, Status, Time, TraceEvent};
+use dynamo_testkit::run;
 
 pub fn play(setup: &str, lines: &str) -> Run {
-    let text = format!("dynamo 1\nsetup {setup}\n{lines}until 20s\n");
-    let script: Script = text.parse().unwrap_or_else(|error| panic!("{error}\n{text}"));
-    Run::new(script)
+    run(&format!("dynamo 1\nsetup {setup}\n{lines}until 20s\n"))
 }
 
 /// How the clients saw their operations end, in order.
@@ -30,7 +29,7 @@ pub fn status(run: &Run, check: &str) -> Status {
 }
 
 /// No check finds a violation.
-fn assert_safe(run: &Run) {
+pub(crate) fn assert_safe(run: &Run) {
     for finding in dynamo_check::findings(run) {
         assert_ne!(finding.status, Status::Violated, "{finding}\n{}", run.script());
     }

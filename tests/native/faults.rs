@@ -8,10 +8,12 @@ use dynamo_sim::machine::MachineState;
 use dynamo_sim::trace::{Ended, Loss};
 use dynamo_sim::transcript::refused;
 use dynamo_sim::{Command, Moment, Run, Status, Time, TraceEvent, View};
+use dynamo_testkit::run;
+
+use crate::execution::{assert_safe, status};
 
 fn play(setup: &str, lines: &str) -> Run {
-    let script = format!("dynamo 1\nsetup {setup}\n{lines}").parse();
-    Run::new(script.unwrap_or_else(|error| panic!("{error}\n{lines}")))
+    run(&format!("dynamo 1\nsetup {setup}\n{lines}"))
 }
 
 const USUAL: &str = "nodes=3 n=3 r=2 w=2 seed=7";
@@ -22,17 +24,6 @@ fn view(run: &Run, micros: u64) -> View {
 
 fn machine(run: &Run, micros: u64, node: u16) -> MachineState {
     view(run, micros).nodes[&NodeId(node)].machine
-}
-
-fn status(run: &Run, check: &str) -> Status {
-    let mut findings = dynamo_check::findings(run).into_iter();
-    findings.find(|finding| finding.check == check).expect("a check").status
-}
-
-fn assert_safe(run: &Run) {
-    for finding in dynamo_check::findings(run) {
-        assert_ne!(finding.status, Status::Violated, "{finding}\n{}", run.script());
-    }
 }
 
 /// When each operation ended, and how.

@@ -7,13 +7,8 @@ use dynamo_core::message::Found;
 use dynamo_core::{Effect, Effects, Fact, Input, Message, Operation, Slot, Store, Versions};
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{Run, Script, Status, TraceEvent, swarm};
+use dynamo_testkit::script;
 use dynamo_tests::planted::{Later, Tamper, Wrapped};
-
-/// A script whose lines are separated by `;`.
-fn script(text: &str) -> Script {
-    let text = format!("dynamo 1\nsetup {}", text.replace(';', "\n"));
-    text.parse().unwrap_or_else(|error| panic!("{error}\n{text}"))
-}
 
 fn counterexample(name: &str) -> Script {
     let path = format!("{}/counterexamples/{name}.txt", env!("CARGO_MANIFEST_DIR"));

@@ -19,18 +19,9 @@ mod vacuity;
 mod verdicts;
 
 use dynamo_sim::trace::Ended;
-use dynamo_sim::{Finding, Run, Script, Status, TraceEvent};
+use dynamo_sim::{Finding, Run, Status, TraceEvent};
+use dynamo_testkit::{play, script};
 use dynamo_tests::planted::{Tamper, Wrapped};
-
-/// A script whose lines are separated by `;`.
-fn script(text: &str) -> Script {
-    let text = format!("dynamo 1\nsetup {}", text.replace(';', "\n"));
-    text.parse().unwrap_or_else(|error| panic!("{error}\n{text}"))
-}
-
-fn play(text: &str) -> Run {
-    Run::new(script(text))
-}
 
 /// Sound nodes violate nothing in this script, and nodes with this bug violate the check.
 fn assert_caught<T: Tamper>(check: &str, text: &str) {
@@ -85,6 +76,6 @@ fn results(run: &Run) -> Vec<String> {
     ends.collect()
 }
 
-fn finding(run: &Run, check: &str) -> Finding {
+pub(crate) fn finding(run: &Run, check: &str) -> Finding {
     dynamo_check::confirmed_findings(run).into_iter().find(|it| it.check == check).expect("a check")
 }

@@ -7,15 +7,11 @@ use dynamo_core::{Duration, NodeId, Shared, Timer};
 use dynamo_sim::script::{COMMANDS, FIELDS, Line, Setting, Trigger};
 use dynamo_sim::trace::Ended;
 use dynamo_sim::view::{NodeView, Settings};
-use dynamo_sim::{Command, Moment, Run, Script, Setup, Status, Time, TraceEvent};
+use dynamo_sim::{Command, Moment, Run, Setup, Status, Time, TraceEvent};
+
+use crate::execution::{assert_safe, play};
 
 const USUAL: &str = "nodes=5 n=3 r=2 w=2 seed=7";
-
-fn play(setup: &str, lines: &str) -> Run {
-    let text = format!("dynamo 1\nsetup {setup}\n{lines}until 20s\n");
-    let script: Script = text.parse().unwrap_or_else(|error| panic!("{error}\n{text}"));
-    Run::new(script)
-}
 
 /// How often a node was woken for this, from one second to another.
 fn wakes(run: &Run, timer: Timer, from: u64, to: u64) -> usize {
@@ -32,12 +28,6 @@ fn rows(run: &Run, text: &str) -> Vec<String> {
     let rows = dynamo_sim::transcript::rows(run.trace(), Time(20_000_000));
     let shown = rows.into_iter().map(|row| format!("{} {} {}", row.who, row.what, row.note));
     shown.filter(|row| row.contains(text)).collect()
-}
-
-fn assert_safe(run: &Run) {
-    for finding in dynamo_check::findings(run) {
-        assert_ne!(finding.status, Status::Violated, "{finding}\n{}", run.script());
-    }
 }
 
 /// What can be set at the start and while the run goes on has one name and one form in both; every

@@ -11,10 +11,11 @@ mod scripts;
 mod settings;
 mod stores;
 
-use dynamo_core::{Change, ClientId, Duration, Endpoint, Key, NodeId, RequestId, Value, Zone};
-use dynamo_samples::sample;
+use dynamo_core::{Change, ClientId, Duration, Endpoint, NodeId, Value, Zone};
 use dynamo_sim::script::{ContextChoice, OperationCommand, OperationKind, Pattern, Rate, Trigger};
 use dynamo_sim::{Command, Moment, Script, Time};
+use dynamo_testkit::released::sample;
+use dynamo_testkit::{key, request};
 
 fn script(path: &str) -> Script {
     sample(path).parse()
@@ -41,20 +42,12 @@ fn at(millis: u64) -> Moment {
     Moment::at(Time(millis * 1_000))
 }
 
-fn key(name: &str) -> Key {
-    Key::new(name).expect("a key")
-}
-
 fn zone(name: &str) -> Zone {
     Zone::new(name).expect("a zone")
 }
 
 fn rate(text: &str) -> Rate {
     Rate::parse(text).expect("a rate")
-}
-
-fn request(client: u16, operation: u32) -> RequestId {
-    RequestId { client: ClientId(client), operation }
 }
 
 fn operation(client: u16, number: u32, of: &str, kind: OperationKind) -> OperationCommand {

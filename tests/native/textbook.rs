@@ -6,15 +6,13 @@ use dynamo_sim::history::Saved;
 use dynamo_sim::history::link::Link;
 use dynamo_sim::script::FIELDS;
 use dynamo_sim::{Moment, Run, Script, Setup, Time, swarm};
+use dynamo_testkit::key;
+use dynamo_testkit::parse;
 
 const ABCD: &str = r#"nodes=3 n=2 positions="A: 10, B: 45, C: 72, D: 60" key-positions="K: 50""#;
 
 fn script(setup: &str, lines: &str) -> Script {
-    format!("dynamo 1\nsetup {setup}\n{lines}").parse().unwrap_or_else(|it| panic!("{it}"))
-}
-
-fn key(text: &str) -> Key {
-    Key::new(text).unwrap()
+    parse(&format!("dynamo 1\nsetup {setup}\n{lines}"))
 }
 
 /// The tokens of all members, on a scale of 100.

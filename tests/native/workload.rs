@@ -7,10 +7,10 @@ use dynamo_core::{Duration, Key, wire};
 use dynamo_sim::script::Workload;
 use dynamo_sim::trace::Access;
 use dynamo_sim::{Run, Status, TraceEvent};
+use dynamo_testkit::run;
 
 fn play(lines: &str) -> Run {
-    let script = format!("dynamo 1\nsetup nodes=5 n=3 r=2 w=2 seed=7\n{lines}").parse();
-    Run::new(script.unwrap_or_else(|error| panic!("{error}")))
+    run(&format!("dynamo 1\nsetup nodes=5 n=3 r=2 w=2 seed=7\n{lines}"))
 }
 
 /// When each operation began, whether it reads, and of which key.

@@ -8,7 +8,7 @@ use std::process::Command;
 
 use dynamo_lab::measure::Measure;
 use dynamo_lab::result::CellResult;
-use dynamo_samples::{FOLDER, sample, samples};
+use dynamo_testkit::released::{FOLDER, sample, samples};
 use serde_json::Value;
 
 const PASSING: &str = "0.2.0/transcripts/a-write-and-a-read.txt";

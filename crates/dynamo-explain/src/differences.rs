@@ -147,20 +147,12 @@ fn became(view: &RequestView, letters: &Letters, names: Names<'_>) -> String {
 #[cfg(test)]
 mod tests {
     use dynamo_analysis::compare::differences;
-    use dynamo_sim::{Moment, Run, Time};
+    use dynamo_testkit::{at, run};
 
     use super::*;
 
     const SCRIPT: &str = "dynamo 1\nsetup nodes=5 n=3 r=2 w=2 seed=7\n\
         at 1s c1.1 put cart \"milk\" via n1\nat 2s c1.2 get cart via n1\nuntil 8s\n";
-
-    fn run(script: &str) -> Run {
-        Run::new(script.parse().expect("a script"))
-    }
-
-    fn at(run: &Run, millis: u64) -> View {
-        run.view_at(Moment::at(Time(millis * 1_000)))
-    }
 
     fn rows(one: &View, other: &View) -> Vec<(String, String, String)> {
         let key = Key::new("cart").expect("short");

@@ -4,16 +4,13 @@ use dynamo_analysis::gossip::Phase;
 use dynamo_analysis::inspect::history::VersionHistory;
 use dynamo_analysis::{gossip, replicas};
 use dynamo_core::{Key, NodeId};
-use dynamo_sim::{Moment, Run, Time, View};
+use dynamo_sim::{Run, View};
+use dynamo_testkit::at;
 use expect_test::expect;
 
 fn run(setup: &str, commands: &str) -> Run {
     let text = format!("dynamo 1\nsetup nodes=5 seed=7 {setup}\n{commands}\nuntil 20s\n");
     Run::new(text.parse().expect("a valid script"))
-}
-
-fn at(run: &Run, millis: u64) -> View {
-    run.view_at(Moment::at(Time(millis * 1_000)))
 }
 
 fn table(view: &View) -> String {

@@ -1,24 +1,17 @@
 //! The flags on single results, and their agreement with the laboratory's measures.
 
 use dynamo_check::audit::{Anomaly, Audit, Unseen};
-use dynamo_core::{ClientId, RequestId};
+use dynamo_core::RequestId;
 use dynamo_lab::measure::{Measure, measure};
 use dynamo_sim::trace::EventId;
-use dynamo_sim::{Run, Script, Time};
-
-fn script(text: &str) -> Script {
-    format!("dynamo 1\nsetup {}\n", text.replace("; ", "\n")).parse().expect("a valid script")
-}
+use dynamo_sim::{Run, Time};
+use dynamo_testkit::{request, script};
 
 fn audit(text: &str) -> Audit {
     let run = Run::new(script(text));
     let mut audit = Audit::new(&run.script().setup);
     audit.follow(run.trace());
     audit
-}
-
-fn request(client: u16, operation: u32) -> RequestId {
-    RequestId { client: ClientId(client), operation }
 }
 
 /// Each flag as its request, its anomaly and its write.

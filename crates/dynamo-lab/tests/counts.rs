@@ -5,11 +5,8 @@ use dynamo_lab::measure::{Measure, measure};
 use dynamo_lab::picture::picture;
 use dynamo_lab::questions::Shows;
 use dynamo_lab::result::CellResult;
-use dynamo_sim::{Run, Script, TraceEvent};
-
-fn script(text: &str) -> Script {
-    format!("dynamo 1\nsetup {text}").parse().unwrap_or_else(|error| panic!("{error}"))
-}
+use dynamo_sim::{Run, TraceEvent};
+use dynamo_testkit::script;
 
 fn values(text: &str, of: Measure) -> Vec<u64> {
     let samples = measure(&script(text)).into_iter().filter(|it| it.measure == of);

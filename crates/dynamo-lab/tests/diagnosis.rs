@@ -9,11 +9,7 @@ use dynamo_lab::search::{CounterexampleSearch, SearchStatus};
 use dynamo_sim::swarm::{FaultGroup, PutMix, script_with};
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{Moment, Run, Setup, Time, TraceEvent};
-
-fn play(text: &str) -> Run {
-    let text = format!("dynamo 1\nsetup {}\n", text.replace("; ", "\n"));
-    Run::new(text.parse().expect("a valid script"))
-}
+use dynamo_testkit::play;
 
 fn ask(run: &Run, question: &Question) -> Diagnosis {
     let mut audit = Audit::new(&run.script().setup);

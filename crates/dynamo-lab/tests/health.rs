@@ -7,10 +7,10 @@ use dynamo_lab::health::{Timeline, describe, interval_for};
 use dynamo_lab::measure::{Measure, measure};
 use dynamo_scene::shape::Point;
 use dynamo_sim::{Run, Time, TraceEvent, transcript};
+use dynamo_testkit::run;
 
 fn play(lines: &str) -> Run {
-    let script = format!("dynamo 1\nsetup nodes=5 n=3 r=2 w=2 seed=7\n{lines}").parse();
-    Run::new(script.unwrap_or_else(|error| panic!("{error}")))
+    run(&format!("dynamo 1\nsetup nodes=5 n=3 r=2 w=2 seed=7\n{lines}"))
 }
 
 const OUTAGE: &str = "at 0s workload clients=3 rate=50 reads=0.5 keys=20 length=30s

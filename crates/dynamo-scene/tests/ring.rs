@@ -3,13 +3,14 @@
 use std::f64::consts::TAU;
 
 use dynamo_analysis::gossip;
-use dynamo_core::{Fact, Key, NodeId};
+use dynamo_core::{Fact, NodeId};
 use dynamo_scene::layout::{BAND, CENTRE};
 use dynamo_scene::palette::node_class;
 use dynamo_scene::shape::{Item, Point, Shape};
 use dynamo_scene::stage;
 use dynamo_scene::stage::{Drawing, LAYERS, Layer, Trail, is_same_ring};
-use dynamo_sim::{Moment, Run, Time, TraceEvent, View};
+use dynamo_sim::{Run, TraceEvent, View};
+use dynamo_testkit::{at, key};
 use proptest::prelude::*;
 
 const KINDS: [&str; 5] = [
@@ -23,14 +24,6 @@ const KINDS: [&str; 5] = [
 fn run(setup: &str, commands: &str) -> Run {
     let text = format!("dynamo 1\nsetup seed=7 gossip-every=200ms {setup}\n{commands}\nuntil 6s\n");
     Run::new(text.parse().unwrap_or_else(|error| panic!("{error}\n{text}")))
-}
-
-fn at(run: &Run, millis: u64) -> View {
-    run.view_at(Moment::at(Time(millis * 1_000)))
-}
-
-fn key(text: &str) -> Key {
-    Key::new(text).unwrap()
 }
 
 fn find<'a>(items: &'a [Item], id: &str) -> Option<&'a Item> {

@@ -12,7 +12,8 @@ use dynamo_scene::layout::{Size, WIDTH};
 use dynamo_scene::shape::{Item, Point, Shape, Touch, number};
 use dynamo_scene::stage::in_crowd;
 use dynamo_scene::{stage, svg};
-use dynamo_sim::{Moment, Run, Script, Time, View};
+use dynamo_sim::{Moment, Run, Time, View};
+use dynamo_testkit::{key, run};
 use expect_test::expect;
 
 /// A write whose third node is down: a hint is kept and comes home.
@@ -45,14 +46,6 @@ at 7s cut n1 from n2 n3 n4 n5
 at 7s c1.3 get cart via n1
 until 9s
 ";
-
-fn run(text: &str) -> Run {
-    Run::new(text.parse::<Script>().expect("the script is well formed"))
-}
-
-fn key(text: &str) -> Key {
-    Key::new(text).expect("the key is short")
-}
 
 /// Sixty-four nodes, many clients, more messages at once than are drawn one by one.
 fn crowd() -> Run {

@@ -5,19 +5,16 @@ use std::rc::Rc;
 
 use dynamo_analysis::replicas::{ReplicaStatus, rows};
 use dynamo_analysis::request::latest_request;
-use dynamo_core::{Key, NodeId};
+use dynamo_core::NodeId;
 use dynamo_lessons::Tab;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::session::{Action, Clock, Playback, Select, Session};
 use dynamo_session::trace::cluster;
 use dynamo_sim::reach;
 use dynamo_sim::trace::Ended;
+use dynamo_testkit::basket;
 
 use crate::integration::driver::{FRAME, aimed, animated, cluster, command, play, shown, view};
-
-fn basket() -> Key {
-    Key::new("basket").expect("a key")
-}
 
 fn statuses(session: &Session) -> Vec<ReplicaStatus> {
     rows(&view(session), &basket()).iter().map(|row| row.status).collect()

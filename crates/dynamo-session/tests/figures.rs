@@ -5,7 +5,7 @@ mod stage;
 
 use dynamo_analysis::inspect::exchange::Exchange;
 use dynamo_analysis::pick::Pick;
-use dynamo_core::{Duration, Fact, Key};
+use dynamo_core::{Duration, Fact};
 use dynamo_explain::phrases::Names;
 use dynamo_explain::source::Source;
 use dynamo_scene::search::Search;
@@ -16,15 +16,12 @@ use dynamo_session::session::{Action, Navigate, Session, UserInput};
 use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::trace::EventId;
 use dynamo_sim::{Moment, Script, Time, TraceEvent};
+use dynamo_testkit::basket;
 
 const HANDOFF: &str = "dynamo 1\nsetup nodes=5 seed=7 positions=even latency=constant-4ms anti-entropy=off\n\
     at 100ms c1 put basket milk via n1\nat 200ms c2 put other x via n1\nat 500ms crash n3\n\
     at 1s c1 put basket tea via n1\nat 2s restart n3\nat 2001ms c2 get basket via n3 r=1\nuntil 6s\n";
 const END: Moment = Moment { time: Time(6_000_000), after: 0 };
-
-fn basket() -> Key {
-    Key::new("basket").unwrap()
-}
 
 fn page(shared: &SharedRun, now: Moment, records: usize, size: (f64, f64)) -> Page {
     let (run, key) = (shared.get(), basket());

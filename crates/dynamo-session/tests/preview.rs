@@ -1,7 +1,6 @@
 //! A learning platform's preview takes no answer, and nothing leads past its first graded task.
 
 use dynamo_lessons::{Act, Block, plain};
-use dynamo_samples::sample;
 use dynamo_session::course::lecture::Presenter;
 use dynamo_session::course::progress::lessons;
 use dynamo_session::course::study::{Reader, Study};
@@ -10,6 +9,7 @@ use dynamo_session::files::opening;
 use dynamo_session::session::{Action, Playback, Presenting, Session};
 use dynamo_session::trace::order::Way;
 use dynamo_sim::{Moment, Time};
+use dynamo_testkit::released::sample;
 
 use crate::integration::driver::{after, asked, command, script};
 

@@ -3,7 +3,7 @@
 
 use dynamo_analysis::pick::Pick;
 use dynamo_analysis::replicas::{ReplicaStatus, statuses};
-use dynamo_core::{Key, NodeId};
+use dynamo_core::NodeId;
 use dynamo_scene::layout::Size;
 use dynamo_scene::stage::{GET_THROUGH, RELEASE};
 use dynamo_session::commands::presets::Preset;
@@ -16,6 +16,7 @@ use dynamo_session::trace::order::Way;
 use dynamo_sim::script::Trigger;
 use dynamo_sim::trace::EventId;
 use dynamo_sim::{Moment, Time};
+use dynamo_testkit::basket;
 
 use crate::integration::driver::{aimed, caption, clicked, labels, view};
 
@@ -38,10 +39,6 @@ fn mid_put(start: &Session) -> Session {
         |it: &Session| view(it).flights.values().any(|it| it.message.as_write().is_some());
     let put = play(start.reduce(aimed(PUT)), is_sent).0;
     (0..3).fold(put, |it, _| it.reduce(Clock::Tick(FRAME)))
-}
-
-fn basket() -> Key {
-    Key::new("basket").expect("a key")
 }
 
 fn status(session: &Session, node: u16) -> ReplicaStatus {

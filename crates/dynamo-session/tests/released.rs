@@ -4,7 +4,6 @@
 use dynamo_lab::health::variant::Variant;
 use dynamo_lessons::{Lesson, Tab};
 use dynamo_merge::Draft;
-use dynamo_samples::{Sample, sample, samples};
 use dynamo_session::address::options::with_options;
 use dynamo_session::address::practice_link::seed_of;
 use dynamo_session::course::results::Results;
@@ -16,6 +15,7 @@ use dynamo_sim::history::Saved;
 use dynamo_sim::history::link::Link;
 use dynamo_sim::history::recorded::Recorded;
 use dynamo_sim::{Moment, Time};
+use dynamo_testkit::released::{Sample, sample, samples};
 use itertools::Itertools;
 
 use crate::integration::driver::{asked, view};

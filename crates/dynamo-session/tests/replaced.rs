@@ -1,9 +1,9 @@
 //! A result belongs to its task, also after a teacher has replaced the lesson or the set.
 
-use dynamo_samples::sample;
 use dynamo_session::course::results::Results;
 use dynamo_session::course::study::Study;
 use dynamo_session::course::task::Practice;
+use dynamo_testkit::released::sample;
 
 const SCRIPT: &str =
     "# Hints\n\n```dynamo\ndynamo 1\nsetup nodes=5 seed=7\nat 1ms c1.1 put basket milk\n```\n\n";

@@ -1,12 +1,12 @@
 //! A built-in lesson or example can be reworded without harm to what users have stored.
 #![cfg(not(target_arch = "wasm32"))]
 
-use dynamo_samples::{Sample, sample, samples};
 use dynamo_session::course::results::Results;
 use dynamo_session::session::{Action, Session};
 use dynamo_session::storage::library::Entry;
 use dynamo_session::tour::examples;
 use dynamo_sim::Script;
+use dynamo_testkit::released::{Sample, sample, samples};
 
 use crate::integration::driver::{asked, opened};
 

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use dynamo_core::{ClientId, Duration, Fact, Key, Message, NodeId, RequestId, Timer, wire};
+use dynamo_core::{ClientId, Duration, Fact, Message, NodeId, RequestId, Timer, wire};
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::commands::proposal;
 use dynamo_session::session::{Action, Clock, Navigate, Playback, Session, Touring};
@@ -14,15 +14,12 @@ use dynamo_sim::reach::are_connected;
 use dynamo_sim::trace::Ended;
 use dynamo_sim::view::RequestView;
 use dynamo_sim::{Moment, Setup, Time, TraceEvent, View};
+use dynamo_testkit::basket;
 
 use crate::integration::driver::{after, aimed, command, script, view};
 use itertools::Itertools;
 
 use super::mechanisms::{Cause, Update, updates};
-
-fn basket() -> Key {
-    Key::new("basket").expect("a key")
-}
 
 /// Free play with another seed, and any other changes of its setup.
 fn free_play(seed: u64, fields: &[(&'static str, &str)]) -> Session {

@@ -2,23 +2,16 @@
 
 use dynamo_sim::trace::{Ended, timeouts};
 use dynamo_sim::{Finding, Run, Status, TraceEvent};
+use dynamo_testkit::play;
 use dynamo_tests::planted::Wrapped;
 use dynamo_tests::planted::reads::AnswersNothing;
+
+use crate::incidents::finding;
 
 const SIX: &str = "nodes=6 n=6 zones=\"east: n1-n3, west: n4-n6\" client-zones=\"east: c1 c2\"";
 const EIGHT: &str = "nodes=8 n=6 mode=local-quorum partitions=16 client-zones=\"east: c1\" \
                      zones=\"east: n1-n4, west: n5-n8\"";
 const NO_REPAIR: &str = "exchange-every=never hinted-handoff=off read-repair=off";
-
-/// Runs a script whose lines are separated by `;`.
-fn play(text: &str) -> Run {
-    let text = format!("dynamo 1\nsetup {}", text.replace(';', "\n"));
-    Run::new(text.parse().unwrap_or_else(|error| panic!("{error}\n{text}")))
-}
-
-fn finding(run: &Run, check: &str) -> Finding {
-    dynamo_check::confirmed_findings(run).into_iter().find(|it| it.check == check).expect("a check")
-}
 
 /// The values that each successful read returned.
 fn reads(run: &Run) -> Vec<String> {

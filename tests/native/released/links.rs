@@ -1,10 +1,10 @@
 //! Released links keep their scripts, bookmarks and inputs.
 
 use dynamo_lab::tune::{Inputs, TuneInput};
-use dynamo_samples::{sample, samples};
 use dynamo_sim::history::link::Link;
 use dynamo_sim::history::{Bookmark, PickName, Saved};
 use dynamo_sim::{Moment, Script, Time};
+use dynamo_testkit::released::{sample, samples};
 
 use super::{at, key, n};
 

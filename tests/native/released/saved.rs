@@ -1,10 +1,10 @@
 //! Released files keep their branches and bookmarks.
 
-use dynamo_samples::{sample, samples};
 use dynamo_sim::history::{Bookmark, PickName, Place, Saved};
 use dynamo_sim::machine::MachineFault;
 use dynamo_sim::script::{ContextChoice, Cut, OperationCommand, Trigger};
 use dynamo_sim::{Command, Moment, Time};
+use dynamo_testkit::released::{sample, samples};
 
 use super::{at, ends, key, n, put, script};
 

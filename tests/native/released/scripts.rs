@@ -1,9 +1,9 @@
 //! Released scripts and transcripts are read and played as they were.
 
 use dynamo_check::{findings, unmet};
-use dynamo_samples::samples;
 use dynamo_sim::history::Saved;
 use dynamo_sim::{Run, Script};
+use dynamo_testkit::released::samples;
 
 use super::script;
 

@@ -6,13 +6,13 @@ use dynamo_core::message::MessageKind;
 use dynamo_core::quorum::Quorum;
 use dynamo_core::storage::EngineKind;
 use dynamo_core::{Change, ClientId, Duration, NotFound, Strictness, Versioning};
-use dynamo_samples::samples;
 use dynamo_sim::latency::{Latency, Model};
 use dynamo_sim::randomness::Seed;
 use dynamo_sim::script::{
     ContextChoice, Driven, FIELDS, LatencyRule, OperationCommand, Setting, Trigger, Workload,
 };
 use dynamo_sim::{Command, Script, Setup};
+use dynamo_testkit::released::samples;
 
 use super::{key, ms, n, put, rate, script, told, when, zone};
 

@@ -13,7 +13,7 @@ use dynamo_core::{
     Boot, Config, LocalTime, NodeId, Operation, Outcome, Ring, Shared, Slot, Strategy, Versioning,
     Versions,
 };
-use dynamo_samples::{Sample, samples};
+use dynamo_testkit::released::{Sample, samples};
 
 type Records = BTreeMap<Vec<u8>, Vec<u8>>;
 

@@ -3,8 +3,8 @@
 use dynamo_core::{Versioning, wire};
 use dynamo_lessons::practice::{PracticeProblem, PracticeSet};
 use dynamo_lessons::{Act, Lesson, LessonStep, Tab, ViewOption};
-use dynamo_samples::{sample, samples};
 use dynamo_sim::{Moment, Run, Script, Setup};
+use dynamo_testkit::released::{sample, samples};
 
 fn key(problem: &PracticeProblem) -> String {
     let parts = problem.parts.iter();

@@ -9,6 +9,7 @@ use dynamo_core::{Duration, NodeId};
 use dynamo_sim::hold::{HOLD, reference};
 use dynamo_sim::script::{COMMANDS, MessageFault, SETTINGS, Setting, Trigger};
 use dynamo_sim::{Command, Moment, Run, Script, Time, TraceEvent, swarm};
+use dynamo_testkit::parse;
 
 use super::{Dice, key};
 
@@ -141,10 +142,6 @@ const PINNED: [u64; 23] = [
     74_603_233,  // One replica has an empty record, and another has none.
     5_200_221,   // A node coordinates one get twice.
 ];
-
-fn parse(text: &str) -> Script {
-    text.parse().unwrap_or_else(|error| panic!("{error}\n{text}"))
-}
 
 /// The scripts of `cases/`, by name.
 pub fn case_files() -> BTreeMap<String, String> {

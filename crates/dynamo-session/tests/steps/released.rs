@@ -2,11 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use dynamo_samples::samples;
 use dynamo_session::course::outline::Outline;
 use dynamo_session::selection::look::Look;
 use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::history::Saved;
+use dynamo_testkit::released::samples;
 
 fn markdown(run: &SharedRun) -> String {
     Outline::of(run, Look::default()).markdown(run)

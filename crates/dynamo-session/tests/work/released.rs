@@ -1,13 +1,13 @@
 //! The reminders and comparisons that released versions stored or shared.
 
 use dynamo_lab::health::variant::Variant;
-use dynamo_samples::{sample, samples};
 use dynamo_session::address::options::with_options;
 use dynamo_session::session::{Branching, Session};
 use dynamo_session::storage::library::{Scope, Storage};
 use dynamo_session::storage::workspace::Arrival;
 use dynamo_sim::history::Place;
 use dynamo_sim::history::link::Link;
+use dynamo_testkit::released::{sample, samples};
 use serde_json::Value;
 
 use super::browser::{Fake, Tab};

@@ -5,9 +5,10 @@ use crate::shell::{capture, command};
 
 /// The layers from the bottom up. Crates on one line do not see each other.
 const LAYERS: &[&[&str]] = &[
-    &["dynamo-samples", "dynamo-seeds"],
+    &["dynamo-seeds"],
     &["dynamo-core"],
     &["dynamo-merge", "dynamo-sim"],
+    &["dynamo-testkit"],
     &["dynamo-analysis"],
     &["dynamo-check"],
     &["dynamo-explain"],

@@ -143,17 +143,9 @@ pub fn said(
 
 #[cfg(test)]
 mod tests {
-    use dynamo_sim::{Moment, Run, Time};
+    use dynamo_testkit::{at, run};
 
     use super::*;
-
-    fn run(script: &str) -> Run {
-        Run::new(script.parse().expect("a script"))
-    }
-
-    fn at(run: &Run, millis: u64) -> View {
-        run.view_at(Moment::at(Time(millis * 1_000)))
-    }
 
     const N: fn(u16) -> NodeId = NodeId;
 
