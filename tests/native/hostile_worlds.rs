@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use dynamo_check::unmet;
+use dynamo_check::expectations::unmet;
 use dynamo_core::Versioning;
 use dynamo_core::storage::EngineKind;
 use dynamo_lab::coverage::Coverage;

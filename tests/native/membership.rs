@@ -4,7 +4,8 @@ mod guarantees;
 
 use std::fmt::Write;
 
-use dynamo_check::{findings, unmet};
+use dynamo_check::expectations::unmet;
+use dynamo_check::findings;
 use dynamo_core::message::MessageKind;
 use dynamo_core::{Fact, Member, Node, NodeId, Ring, Shared, Strategy};
 use dynamo_sim::randomness::Seed;

@@ -2,7 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use dynamo_check::{findings, unmet};
+use dynamo_check::expectations::unmet;
+use dynamo_check::findings;
 use dynamo_core::id::Subject;
 use dynamo_core::{
     Endpoint, Fact, Key, Message, NodeId, Operation, Outcome, RequestId, Store, Versioning,

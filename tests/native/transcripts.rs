@@ -3,7 +3,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use dynamo_check::{findings, unmet};
+use dynamo_check::expectations::unmet;
+use dynamo_check::findings;
 use dynamo_core::Fact;
 use dynamo_sim::{Run, TraceEvent};
 use dynamo_tests::transcripts;

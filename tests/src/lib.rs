@@ -35,7 +35,7 @@ impl Transcript {
 
     /// The file as it would be written now.
     pub fn rewritten(&self) -> String {
-        dynamo_check::report(&Run::new(self.script()))
+        dynamo_explain::review::report(&Run::new(self.script()))
     }
 }
 

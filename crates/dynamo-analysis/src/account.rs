@@ -19,16 +19,15 @@ mod hints;
 mod past;
 mod progress;
 mod reasons;
-pub mod refusals;
+
 mod route;
 mod tally;
-mod words;
 
 use dynamo_core::effect::Refusal;
 use dynamo_core::id::Subject;
 use dynamo_core::message::MessageName;
 use dynamo_core::ring::Replica;
-use dynamo_core::{Endpoint, NodeId, Operation, RequestId};
+use dynamo_core::{Change, Endpoint, NodeId, Operation, RequestId};
 use dynamo_sim::links::Links;
 use dynamo_sim::trace::{Access, Ended, EventId, Loss, Started, Trace};
 use dynamo_sim::{Time, TraceEvent, View};
@@ -37,10 +36,11 @@ pub use claims::{
     Claim, Discount, Fault, Forwarding, Halt, MessageObstacle, RingCount, Skip, Statement,
 };
 pub use deciding::{Cause, Origin};
+pub use fates::is_outbound;
 pub use hints::Unhinted;
+use past::Past;
 pub use reasons::{Detour, Failure};
 use tally::Tally;
-pub use words::Words;
 
 /// How many records after the client's result are searched for late responses.
 const AFTERMATH: usize = 5_000;
@@ -198,6 +198,28 @@ impl Account {
     /// Whether one of its messages has arrived with a flipped bit.
     pub fn is_corrupted(&self) -> bool {
         self.altered(self.horizon).next().is_some()
+    }
+
+    /// Whether only one direction between two endpoints was blocked.
+    pub fn is_one_way(&self, one: Endpoint, other: Endpoint) -> bool {
+        let cuts = &self.blocked.cuts;
+        cuts.holds_back(one, other) != cuts.holds_back(other, one)
+    }
+
+    /// The membership change that the decisive coordinator knew of at its verdict.
+    pub fn pending_change(&self, trace: &Trace, view: &View) -> Option<Change> {
+        let attempt = self.decisive()?;
+        let Endpoint::Node(node) = attempt.coordinator else { return None };
+        let membership = Past { trace, view }.membership(node, attempt.end?.0);
+        Some(membership.pending.as_ref()?.change.clone())
+    }
+
+    /// A faulty node that a blocked membership change will make a primary of a failed get's key.
+    pub fn faulty_newcomer(&self, trace: &Trace, view: &View, failure: &Failure) -> Option<NodeId> {
+        match self.faults_of_next_primaries(Past { trace, view }, failure).pop()?.claim {
+            Claim::Faulty { node, .. } => Some(node),
+            _ => None,
+        }
     }
 
     /// Whether the request is a read.

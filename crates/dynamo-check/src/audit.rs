@@ -17,7 +17,7 @@ use dynamo_sim::{Setup, Time, TraceEvent};
 use crate::oracle::{Ack, Oracle, Witnessed, writers};
 use concurrency::{Before, LastRead};
 pub use concurrency::{Concurrent, Unseen};
-pub use discards::Discard;
+pub use discards::{Discard, Skew};
 pub use tallies::AuditedTallies;
 
 /// What is wrong with a result, the most serious first.

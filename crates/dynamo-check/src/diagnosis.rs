@@ -1,12 +1,13 @@
 //! The root cause of a result: the faults, fallbacks and settings that led to it.
 //!
-//! [`dynamo_sim::explain`] lists the events of the request in question. A root cause often lies in
+//! [`dynamo_analysis::causality::explain`] lists the events of the request in question. A root cause often lies in
 //! another request, such as the write that a read missed, so this module starts from the flags of
 //! an [`Audit`]. The trace proposes faults, and the same replays as for the checks confirm them.
 
+mod cause;
+mod evidence;
 mod faults;
 mod flags;
-pub mod grounds;
 mod results;
 mod symptom;
 
@@ -16,12 +17,12 @@ use dynamo_core::id::Subject;
 use dynamo_core::ring::Replica;
 use dynamo_core::{Endpoint, NodeId, RequestId};
 use dynamo_sim::trace::EventId;
-use dynamo_sim::{Run, View, english};
+use dynamo_sim::{Run, View};
 
 use crate::audit::{Audit, Flag};
 use crate::causes::{Causes, Source, source_of};
 use crate::known::Known;
-pub use grounds::Ground;
+pub use cause::{Cause, Conflict};
 use symptom::Symptom;
 
 /// The most fallbacks that are explained for one request.
@@ -35,29 +36,13 @@ pub struct Diagnosis {
     /// Those of them that could not be tested within the budget for replays.
     pub possible: Vec<EventId>,
     /// How they, the fallbacks and the settings produced the result.
-    pub notes: Vec<String>,
+    pub causes: Vec<Cause>,
     /// The chain of events, including those faults and fallbacks.
     pub steps: Vec<ChainStep>,
-    /// The notes on a wrong result, as values.
-    pub grounds: Vec<Ground>,
-    quorum_notes: Vec<String>,
 }
 
-impl Diagnosis {
-    /// Whether a note only names the two quorums, or says that they are sloppy.
-    pub fn is_about_quorums(&self, note: &String) -> bool {
-        self.quorum_notes.contains(note)
-    }
-}
-
-/// Answers a question about a run that the audit has followed. `version` names the version that a
-/// put wrote, with its noun: `version A`, `tombstone B`.
-pub fn diagnose(
-    run: &Run,
-    audit: &Audit,
-    question: &Question,
-    version: &dyn Fn(RequestId) -> String,
-) -> Diagnosis {
+/// Answers a question about a run that the audit has followed.
+pub fn diagnose(run: &Run, audit: &Audit, question: &Question) -> Diagnosis {
     let trace = run.trace();
     let (records, moment) = match question {
         Question::Event(id) => {
@@ -68,35 +53,23 @@ pub fn diagnose(
     let mut known = Known::new(&run.script().setup);
     trace.show(0, records, |id, record| known.see(id, record));
     let view = &run.view_at(moment);
-    let mut inquiry = Inquiry::new(run, audit, (view, &known), version, EventId(records as u32));
+    let mut inquiry = Inquiry::new(run, audit, (view, &known), EventId(records as u32));
     let steps = explain(trace, question);
     steps.iter().for_each(|it| inquiry.blame(inquiry.source(it.id)));
     inquiry.examine(question);
-    inquiry.causes = Some(inquiry.test(moment));
-    // The notes are written again, without the faults that turned out to be harmless.
-    (inquiry.notes, inquiry.grounds, inquiry.events) = Default::default();
+    inquiry.confirmed = Some(inquiry.test(moment));
+    // The causes are found again, without the faults that turned out to be harmless.
+    inquiry.causes.clear();
+    inquiry.events.clear();
     inquiry.examine(question);
     inquiry.conclude(steps)
 }
 
-/// The reasons for a flagged event, given the state after it. This needs no replays.
-pub fn grounds(run: &Run, audit: &Audit, state: (&View, &Known), id: EventId) -> Vec<Ground> {
-    let mut inquiry = Inquiry::new(run, audit, state, &|_| String::new(), EventId(id.0 + 1));
-    inquiry.event(id);
-    inquiry.grounds
-}
-
-/// The notes of [`diagnose`] on a flag, given the state after its event. This needs no replays.
-pub fn notes(
-    run: &Run,
-    audit: &Audit,
-    state: (&View, &Known),
-    flag: &Flag,
-    version: &dyn Fn(RequestId) -> String,
-) -> Vec<String> {
-    let mut inquiry = Inquiry::new(run, audit, state, version, EventId(flag.event.0 + 1));
+/// The causes of a flag, given the state after its event. This needs no replays.
+pub fn causes_of_flag(run: &Run, audit: &Audit, state: (&View, &Known), flag: &Flag) -> Vec<Cause> {
+    let mut inquiry = Inquiry::new(run, audit, state, EventId(flag.event.0 + 1));
     inquiry.flagged(flag);
-    inquiry.notes
+    inquiry.causes
 }
 
 /// A diagnosis in progress.
@@ -106,18 +79,13 @@ struct Inquiry<'a> {
     /// The state at the time in question.
     view: &'a View,
     known: &'a Known,
-    version: &'a dyn Fn(RequestId) -> String,
     /// Records from here on are not causes.
     end: EventId,
     symptom: Option<Symptom<'a>>,
     proposed: Vec<Source>,
-    /// `None` until the replays.
-    causes: Option<Causes>,
-    notes: Vec<String>,
-    /// Those of the notes that explain a wrong result, as values.
-    grounds: Vec<Ground>,
-    /// See [`Diagnosis::is_about_quorums`].
-    quorum_notes: Vec<String>,
+    /// The faults that the replays blame. `None` until then.
+    confirmed: Option<Causes>,
+    causes: Vec<Cause>,
     /// Further events for the chain.
     events: Vec<EventId>,
 }
@@ -127,24 +95,19 @@ impl<'a> Inquiry<'a> {
         run: &'a Run,
         audit: &'a Audit,
         (view, known): (&'a View, &'a Known),
-        version: &'a dyn Fn(RequestId) -> String,
         end: EventId,
     ) -> Self {
-        let (symptom, causes, proposed, notes, grounds, events) = Default::default();
         Inquiry {
             run,
             audit,
             view,
             known,
-            version,
             end,
-            symptom,
-            causes,
-            proposed,
-            notes,
-            grounds,
-            quorum_notes: Vec::new(),
-            events,
+            symptom: None,
+            proposed: Vec::new(),
+            confirmed: None,
+            causes: Vec::new(),
+            events: Vec::new(),
         }
     }
 
@@ -155,16 +118,8 @@ impl<'a> Inquiry<'a> {
         }
     }
 
-    fn note(&mut self, note: impl Into<String>) {
-        let note = note.into();
-        if !self.notes.contains(&note) {
-            self.notes.push(note);
-        }
-    }
-
-    /// The version of a put at the beginning of a sentence.
-    fn opening(&self, put: RequestId) -> String {
-        english::capitalized(&(self.version)(put))
+    fn state(&mut self, cause: Cause) {
+        self.causes.push(cause);
     }
 
     /// Proposes a cause.
@@ -228,19 +183,5 @@ impl<'a> Inquiry<'a> {
         losses.retain(|(_, it)| only.is_none_or(|node| node == it.node));
         losses.iter().for_each(|(_, it)| self.blame(source_of(*it, known)));
         !losses.is_empty()
-    }
-
-    /// Replicas by name, each fallback with its primary.
-    fn nodes(&self, replicas: &[Replica]) -> String {
-        let name = |it: Replica| match it.hint() {
-            Some(primary) => {
-                format!("{} (fallback for {})", self.view.name(it.node), self.view.name(primary))
-            }
-            None => self.view.name(it.node),
-        };
-        let mut replicas = replicas.to_vec();
-        replicas.sort_unstable();
-        let names: Vec<String> = replicas.into_iter().map(name).collect();
-        english::listed(&names)
     }
 }

@@ -36,7 +36,7 @@ impl Summary {
 }
 
 /// A summary in the making.
-pub(crate) struct Tally {
+pub struct Tally {
     audit: Audit,
     cluster: Cluster,
     summary: Summary,
@@ -44,27 +44,28 @@ pub(crate) struct Tally {
 }
 
 impl Tally {
-    pub(crate) fn of(run: &Run) -> Self {
+    /// That of a run up to its horizon.
+    pub fn of(run: &Run) -> Self {
         let (mut tally, trace) = (Tally::new(run), run.trace());
         let end = trace.count_until(Moment::end_of(run.script().horizon()));
         trace.show(0, end, |id, record| tally.see(id, record));
         tally
     }
 
-    /// A line for each of the first discarded writes.
-    pub(crate) fn discards(&self) -> Vec<String> {
-        let line =
-            |it: &Discard| format!("key {}: {}", it.key, it.describe(&|put| put.to_string()));
-        self.audit.discards(usize::MAX).iter().take(3).map(line).collect()
+    /// The acknowledged writes that last write wins has discarded.
+    pub fn discards(&self) -> &[Discard] {
+        self.audit.discards(usize::MAX)
     }
 
-    pub(crate) fn new(run: &Run) -> Self {
+    /// That of a run before its first record.
+    pub fn new(run: &Run) -> Self {
         let setup = &run.script().setup;
         let (audit, cluster) = (Audit::new(setup), Cluster::new(setup));
         Tally { audit, cluster, summary: Summary::default(), resurrected: Set::new() }
     }
 
-    pub(crate) fn see(&mut self, id: EventId, record: &Record) {
+    /// Takes the next record.
+    pub fn see(&mut self, id: EventId, record: &Record) {
         self.audit.see(id, record);
         self.cluster.see(id, record, &[]);
         let TraceEvent::OperationEnded { ended, .. } = &record.event else { return };
@@ -78,7 +79,8 @@ impl Tally {
         }
     }
 
-    pub(crate) fn summary(self) -> Summary {
+    /// The summary of the records so far.
+    pub fn summary(self) -> Summary {
         let Tally { audit, cluster, mut summary, resurrected } = self;
         let (oracle, members) = (audit.oracle(), cluster.members());
         let mut lost: Set<RequestId> =

@@ -10,9 +10,9 @@ mod story;
 use std::collections::BTreeSet;
 
 use dynamo_analysis::overview::shares::automatic_scale;
-use dynamo_check::Review;
 use dynamo_core::{Endpoint, Key, Strictness, Versioning};
 use dynamo_explain::phrases::Names;
+use dynamo_explain::review::Review;
 use dynamo_sim::trace::idle::idle;
 use dynamo_sim::trace::loads::has_workload;
 use dynamo_sim::{Command, Finding, Script, Status, english};

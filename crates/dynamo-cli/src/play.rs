@@ -3,8 +3,9 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
+use dynamo_check::expectations::unmet;
 use dynamo_check::summary::Summary;
-use dynamo_check::{Review, unmet, write_report};
+use dynamo_explain::review::{Review, write_report};
 use dynamo_lab::measure::Measure;
 use dynamo_lab::rejection::Rejection;
 use dynamo_lab::result::CellResult;

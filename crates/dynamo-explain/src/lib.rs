@@ -2,10 +2,13 @@
 #![deny(unreachable_pub)]
 
 pub mod causes;
+pub mod claims;
 pub mod differences;
 pub mod excerpt;
 pub mod label;
+pub mod notes;
 pub mod phrases;
+pub mod review;
 pub mod source;
 pub mod steps;
 pub mod walkthrough;

@@ -3,6 +3,7 @@
 pub mod badges;
 mod checks;
 mod commands;
+pub mod conflicts;
 mod ends;
 mod fault_words;
 mod faults;

@@ -32,6 +32,7 @@ pub use line::{Part, WhyLine};
 use sources::Sources;
 pub use story::Story;
 
+use crate::claims::Words;
 use crate::steps::explanation::delay::Delay;
 
 /// The steps of one request, up to some moment.
@@ -218,6 +219,6 @@ impl<'a> Writer<'a> {
     }
 
     fn verb(&self) -> &'static str {
-        self.account.words(self.view).verb()
+        Words::of(self.account, self.view).verb()
     }
 }

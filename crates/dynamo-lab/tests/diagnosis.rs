@@ -4,6 +4,7 @@ use dynamo_analysis::causality::Question;
 use dynamo_check::audit::Audit;
 use dynamo_check::diagnosis::{Diagnosis, diagnose};
 use dynamo_core::{Key, NodeId, RequestId, Versioning};
+use dynamo_explain::notes::{Note, notes};
 use dynamo_lab::goal::Goal;
 use dynamo_lab::search::{CounterexampleSearch, SearchStatus};
 use dynamo_sim::swarm::{FaultGroup, PutMix, script_with};
@@ -14,21 +15,33 @@ use dynamo_testkit::play;
 fn ask(run: &Run, question: &Question) -> Diagnosis {
     let mut audit = Audit::new(&run.script().setup);
     audit.follow(run.trace());
-    let diagnosis = diagnose(run, &audit, question, &|put: RequestId| format!("version {put}"));
+    let diagnosis = diagnose(run, &audit, question);
     assert!(diagnosis.steps.is_sorted_by(|one, other| one.id < other.id));
     assert!(diagnosis.faults.iter().all(|id| diagnosis.steps.iter().any(|it| it.id == *id)));
     diagnosis
 }
 
+fn sentences(run: &Run, question: &Question, diagnosis: &Diagnosis) -> Vec<String> {
+    let moment = match question {
+        Question::Event(id) => run.trace().get(*id).expect("a record").moment,
+        Question::Replica { at, .. } => *at,
+    };
+    let version = |put: RequestId| format!("version {put}");
+    let notes = notes(run.trace(), &run.view_at(moment), &diagnosis.causes, &version);
+    notes.iter().map(Note::sentence).collect()
+}
+
 /// The faults and the notes, one on each line.
 fn root_cause(run: &Run, question: &Question) -> String {
-    let Diagnosis { faults, notes, .. } = ask(run, question);
-    let faults = faults.iter().map(|id| match &run.trace().get(*id).expect("a record").event {
-        TraceEvent::CommandApplied { command, .. } => command.to_string(),
-        TraceEvent::NodeCrashed { node } => format!("crash {node}"),
-        TraceEvent::DiskChanged { node, fault, .. } => format!("{fault:?} {node}"),
-        other => panic!("{other:?} is not a fault"),
-    });
+    let diagnosis = ask(run, question);
+    let notes = sentences(run, question, &diagnosis);
+    let faults =
+        diagnosis.faults.iter().map(|id| match &run.trace().get(*id).expect("a record").event {
+            TraceEvent::CommandApplied { command, .. } => command.to_string(),
+            TraceEvent::NodeCrashed { node } => format!("crash {node}"),
+            TraceEvent::DiskChanged { node, fault, .. } => format!("{fault:?} {node}"),
+            other => panic!("{other:?} is not a fault"),
+        });
     faults.chain(notes).collect::<Vec<_>>().join("\n")
 }
 
@@ -192,13 +205,14 @@ fn in_random_runs_every_wrong_or_failed_result_has_a_root_cause() {
             _ => None,
         });
         for id in audit.flags().iter().map(|it| it.event).chain(failures) {
-            let found = diagnose(&run, &audit, &Question::Event(id), &|put| put.to_string());
+            let found = diagnose(&run, &audit, &Question::Event(id));
+            let notes = sentences(&run, &Question::Event(id), &found);
             // Only a versioning scheme without dots goes wrong without any fault.
             let needs_fault = seed % 3 == 0 || audit.flags().iter().all(|it| it.event != id);
-            assert!(!found.notes.is_empty(), "{:?}\n{}", run.trace().get(id), run.script());
+            assert!(!notes.is_empty(), "{:?}\n{}", run.trace().get(id), run.script());
             assert!(!needs_fault || !found.faults.is_empty(), "seed {seed}, {id:?}");
             // These runs have no membership changes.
-            assert!(found.notes.iter().all(|it| !it.contains("preference lists")), "seed {seed}");
+            assert!(notes.iter().all(|it| !it.contains("preference lists")), "seed {seed}");
             asked += 1;
         }
     }

@@ -140,10 +140,10 @@ fn a_quorum_with_required_primaries_is_always_called_sloppy() {
 #[test]
 fn the_command_line_names_the_hint_window() {
     let script = runs::case_files()["why-names-the-hint-window"].parse().expect("a script");
-    let (run, review) = dynamo_check::Review::play(script);
+    let (run, review) = dynamo_explain::review::Review::play(script);
     let text = "c1.2 did not succeed: n3 was down; max-hint-window ruled out n4 and n5.";
     assert_says(&review.warnings.concat(), text);
-    assert_says(&dynamo_check::report(&run), text);
+    assert_says(&dynamo_explain::review::report(&run), text);
 }
 
 #[test]

@@ -25,10 +25,13 @@ fn span(session: &Session, most_scenes: usize) -> [Time; 2] {
 fn a_transcript_reaches_the_playhead_and_its_script_gives_it_again() {
     let session = paused(TRAFFIC, 40);
     let before = script(&session);
-    let transcript = dynamo_check::report(&export::run(&session));
+    let transcript = dynamo_explain::review::report(&export::run(&session));
     assert!(transcript.contains("\nuntil 40s\n"));
     assert!(transcript.lines().any(|row| row.starts_with(" 39") && row.contains("c1")));
-    assert_eq!(dynamo_check::report(&Run::new(transcript.parse().expect("a script"))), transcript);
+    assert_eq!(
+        dynamo_explain::review::report(&Run::new(transcript.parse().expect("a script"))),
+        transcript
+    );
     assert_eq!(script(&session), before);
 }
 

@@ -8,7 +8,7 @@ pub mod stories;
 use std::rc::Rc;
 
 use dynamo_analysis::pick::Pick;
-use dynamo_check::diagnosis::diagnose;
+use dynamo_check::diagnosis::{Cause, Conflict, diagnose};
 use dynamo_explain::walkthrough::{State, Story, Walkthrough};
 use dynamo_session::selection::panel::Panel;
 use dynamo_session::selection::tool::Tool;
@@ -88,8 +88,11 @@ fn a_partition_is_called_harmless_only_after_a_replay_of_the_conflict() {
         let text = explanation(&after_all(&cluster(setup), &lines), "c2.2");
         assert!(text.contains("Concurrent with B") && !text.contains("even without"), "{text}");
     }
-    let notes = diagnose(&run.get(), &run.audit(), &question, &|put| put.to_string()).notes;
-    assert!(!notes.concat().contains("even without"));
+    let causes = diagnose(&run.get(), &run.audit(), &question).causes;
+    let clears_partition = |cause: &Cause| {
+        matches!(cause, Cause::Concurrent { why: Conflict::UnreadWithoutPartition, .. })
+    };
+    assert!(!causes.iter().any(clears_partition));
 }
 
 #[test]

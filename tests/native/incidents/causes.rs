@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use dynamo_check::confirmed_findings as findings;
+use dynamo_check::results::confirmed_findings as findings;
 use dynamo_sim::{Finding, Moment, Run, Script, Status, Time, swarm};
 
 use super::evidence::RING;

@@ -4,7 +4,8 @@ use dynamo_analysis::causality::{ChainRole, ChainStep, Question, explain};
 use dynamo_check::audit::Audit;
 use dynamo_check::cursor::CheckCursor;
 use dynamo_check::diagnosis::{Diagnosis, diagnose};
-use dynamo_check::{confirmed_findings, findings};
+use dynamo_check::findings;
+use dynamo_check::results::confirmed_findings;
 use dynamo_sim::randomness::Seed;
 use dynamo_sim::trace::EventId;
 use dynamo_sim::{Moment, Run, TraceEvent};
@@ -63,7 +64,7 @@ fn last_response(run: &Run) -> Question {
 fn ask(run: &Run, question: &Question) -> Diagnosis {
     let mut audit = Audit::new(&run.script().setup);
     audit.follow(run.trace());
-    diagnose(run, &audit, question, &|put| put.to_string())
+    diagnose(run, &audit, question)
 }
 
 /// The commands behind those of the events that are faults.

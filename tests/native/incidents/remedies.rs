@@ -22,7 +22,7 @@ fn a_stale_read_after_a_removal_is_not_blamed_on_fallbacks() {
     let mut audit = Audit::new(&run.script().setup);
     audit.follow(run.trace());
     let read = Question::Event(finding(&run, "sessions").guilty[0]);
-    let faults = diagnose(&run, &audit, &read, &|put| put.to_string()).faults;
+    let faults = diagnose(&run, &audit, &read).faults;
     let mut events = faults.iter().map(|id| &run.trace().get(*id).expect("a record").event);
     assert!(events.any(|event| matches!(event, TraceEvent::CommandApplied { line: 2, .. })));
 }

@@ -4,8 +4,10 @@ use std::collections::BTreeSet;
 
 use dynamo_check::audit::{Anomaly, Audit, AuditedTallies, Flag};
 use dynamo_check::cursor::CheckCursor;
+use dynamo_check::findings;
+use dynamo_check::results::confirmed_findings;
 use dynamo_check::summary::Summary;
-use dynamo_check::{Review, confirmed_findings, findings, report};
+use dynamo_explain::review::{Review, report};
 use dynamo_lab::health::{Timeline, interval_for};
 use dynamo_lab::measure::{Measure, Sample, measure};
 use dynamo_sim::script::stopped_clocks;

@@ -1,6 +1,7 @@
 //! Released scripts and transcripts are read and played as they were.
 
-use dynamo_check::{findings, unmet};
+use dynamo_check::expectations::unmet;
+use dynamo_check::findings;
 use dynamo_sim::history::Saved;
 use dynamo_sim::{Run, Script};
 use dynamo_testkit::released::samples;

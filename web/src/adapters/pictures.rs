@@ -82,7 +82,9 @@ pub(crate) fn take_along(
         Export::Animation => {
             ("animated.svg", animation::with_view(session, None, view.map(|it| &*it.draw)))
         }
-        Export::Transcript => ("transcript.txt", dynamo_check::report(&export::run(session))),
+        Export::Transcript => {
+            ("transcript.txt", dynamo_explain::review::report(&export::run(session)))
+        }
         Export::ShiViz => {
             let run = export::run(session);
             ("log", shiviz(run.trace(), run.script().horizon().min(run.known_until())))

@@ -2,11 +2,13 @@
 
 use std::cell::RefCell;
 
-use dynamo_analysis::account::{Account, Failure, Words};
+use dynamo_analysis::account::{Account, Failure};
 use dynamo_analysis::causality::Question;
 use dynamo_check::audit::{Anomaly, Concurrent, Flag, Unseen};
 use dynamo_core::effect::Refusal;
 use dynamo_core::{ClientId, NodeId, RequestId};
+use dynamo_explain::claims::Words;
+use dynamo_explain::phrases::conflicts::unseen;
 use dynamo_explain::phrases::{Tone, WAITING, ended_after, tone};
 use dynamo_explain::steps::explanation::delay;
 use dynamo_session::shown::Shown;
@@ -284,7 +286,7 @@ fn answer(
 /// Why a request failed, or waited or did without a node for a reason that the picture does not show.
 fn reason(shown: &Shown, account: &Account, failure: Option<&Failure>) -> Option<String> {
     let (run, view) = (shown.run.get(), &shown.view);
-    let words = account.words(view);
+    let words = Words::of(account, view);
     if let Some(failure) = failure {
         // The result itself says what is wrong with a context.
         let is_said = matches!(account.ended, Some((_, Ended::Failed(Refusal::BadContext(_)))));
@@ -416,7 +418,7 @@ fn concurrent(shown: &Shown, put: &RequestView) -> Option<Html> {
     // One reason is worded for a single version.
     let is_shared =
         |other: &Concurrent| other.reason == first.reason && other.reason != Unseen::MissedByRead;
-    let reason = rest.iter().all(is_shared).then(|| first.reason.describe_in(&shown.view, request));
+    let reason = rest.iter().all(is_shared).then(|| unseen(&shown.view, request, first.reason));
     let named = |other: &Concurrent| {
         let stale = other.replaced_by.map(|_| "stale ");
         html! { <>{ for stale }{ version(shown, &put.started.key, other.with) }</> }

@@ -1,10 +1,11 @@
 //! Every claim about every request of random runs is checked as a value, before it becomes text.
 
 use dynamo_analysis::account::{Account, Claim, End, Statement};
-use dynamo_check::Known;
 use dynamo_check::audit::Audit;
-use dynamo_check::diagnosis::{Ground, grounds};
+use dynamo_check::diagnosis::{Cause, causes_of_flag};
+use dynamo_check::known::Known;
 use dynamo_core::Fact;
+use dynamo_explain::claims::Words;
 use dynamo_sim::trace::EventId;
 use dynamo_sim::{Run, TraceEvent, View};
 
@@ -30,8 +31,10 @@ impl Audited {
     fn check(&mut self, raw: &Raw<'_>, account: &Account, view: &View, statement: &Statement) {
         let request = account.started.request;
         let is_true = Proof { raw, request, statement }.holds();
-        let text =
-            format!("{request}: {} {statement:?}", account.words(view).sentence(&statement.claim));
+        let text = format!(
+            "{request}: {} {statement:?}",
+            Words::of(account, view).sentence(&statement.claim)
+        );
         self.verdicts.judge(kind(&statement.claim), &text, is_true);
     }
 
@@ -138,12 +141,19 @@ impl Audited {
             }
             let flags: Vec<_> = audit.flags().iter().filter(|flag| flag.event == id).collect();
             if let Some(first) = flags.first() {
-                let all = grounds(run, &audit, (&view, &known), id);
+                let causes = |flag| causes_of_flag(run, &audit, (&view, &known), flag);
+                // Like a diagnosis, this examines the last three flags of an event.
+                let mut all: Vec<_> =
+                    flags.iter().rev().take(3).copied().flat_map(causes).collect();
+                all.retain(|cause| {
+                    cause.explains_anomaly()
+                        || matches!(cause, Cause::Quorums { .. } | Cause::RingChanged)
+                });
                 for ground in &all {
                     let is_true = flags.iter().any(|flag| super::grounds::holds(raw, flag, ground));
                     self.verdicts.judge(kind(ground), &format!("{ground:?} of {first:?}"), is_true);
                 }
-                self.explained(all.iter().any(Ground::is_cause), format!("{first:?}"));
+                self.explained(all.iter().any(Cause::explains_anomaly), format!("{first:?}"));
             }
         }
         // The result card stays while the run goes on.

@@ -1,8 +1,9 @@
 //! The captions about held messages, timeouts and faults during a request. Those about the
 //! mechanisms are judged in `steps.rs`.
 
-use dynamo_analysis::account::{Account, Words};
+use dynamo_analysis::account::Account;
 use dynamo_core::{Endpoint, Fact, RequestId, Versions};
+use dynamo_explain::claims::Words;
 use dynamo_explain::phrases::ended_after;
 use dynamo_explain::steps::noted;
 use dynamo_session::shown::Shown;
@@ -51,7 +52,7 @@ pub fn judge_reasons(shown: &Shown, facts: &Facts<'_>, verdicts: &mut Verdicts) 
                     SUCCESSES.iter().any(|it| text.contains(it)),
                 );
             };
-            let reasons = [1, 2].map(|most| account.words(view).summary(&failure, most));
+            let reasons = [1, 2].map(|most| Words::of(&account, view).summary(&failure, most));
             let is_true = match reasons[0] {
                 Some(_) if text.contains("reached its quorum") => true,
                 Some(_) => reasons
@@ -87,7 +88,7 @@ pub fn judge_reasons(shown: &Shown, facts: &Facts<'_>, verdicts: &mut Verdicts) 
                     account.attempts.iter().flat_map(|it| account.detours(trace, view, it));
                 detours
                     .filter(|it| it.node == *node)
-                    .filter_map(|it| account.words(view).clause(&it.reason.claim))
+                    .filter_map(|it| Words::of(account, view).clause(&it.reason.claim))
             });
             let is_local =
                 account.iter().any(|it| it.started.strictness == dynamo_core::Strictness::Local);

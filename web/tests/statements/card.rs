@@ -1,8 +1,9 @@
 //! The result card, and the events behind "Why?".
 
-use dynamo_analysis::account::{Account, Words};
+use dynamo_analysis::account::Account;
 use dynamo_analysis::causality::Question;
 use dynamo_core::{ClientId, RequestId};
+use dynamo_explain::claims::Words;
 use dynamo_explain::steps::explanation::delay;
 use dynamo_session::shown::Shown;
 use dynamo_sim::TraceEvent;
@@ -50,7 +51,7 @@ pub fn judge(shown: &Shown, facts: &Facts<'_>, verdicts: &mut Verdicts) {
         let result = text.split("Write lost").next().unwrap_or_default();
         let account = Account::of(facts.trace, facts.view, id).expect("an account");
         let (words, failure) =
-            (account.words(facts.view), account.failure(facts.trace, facts.view));
+            (Words::of(&account, facts.view), account.failure(facts.trace, facts.view));
         let cause =
             failure.and_then(|it| words.summary(&it, 3)).map(|it| Words::capitalized(it) + ".");
         if let Some(cause) = &cause {

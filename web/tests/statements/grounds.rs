@@ -1,7 +1,7 @@
 //! What makes each reason for a wrong result true. A new kind does not compile without its check.
 
 use dynamo_check::audit::Flag;
-use dynamo_check::diagnosis::Ground;
+use dynamo_check::diagnosis::Cause;
 use dynamo_core::ring::Replica;
 use dynamo_core::{Change, Fact, NodeId, Operation, Outcome, RequestId, Strictness, Versioning};
 use dynamo_explain::steps::noted;
@@ -13,7 +13,7 @@ use dynamo_sim::{Command, TraceEvent};
 use super::raw::Raw;
 
 /// Whether a reason for one of the flags of an event is true.
-pub fn holds(raw: &Raw<'_>, flag: &Flag, ground: &Ground) -> bool {
+pub fn holds(raw: &Raw<'_>, flag: &Flag, ground: &Cause) -> bool {
     let (at, config) = (EventId(flag.event.0 + 1), &raw.run.script().setup.config);
     let [(began, get), (_, put)] = [flag.request, flag.write].map(|request| raw.requests[&request]);
     let changes = || {
@@ -53,19 +53,19 @@ pub fn holds(raw: &Raw<'_>, flag: &Flag, ground: &Ground) -> bool {
     };
     let is_local = [get, put].map(|request| request.strictness == Strictness::Local);
     match ground {
-        Ground::Quorums { put, writers, readers } => {
+        Cause::Quorums { put, writers, readers } => {
             all_responded(*put, writers) && all_responded(get.request, readers)
         }
-        Ground::RingChanged => changes().next().is_some(),
-        Ground::Small { r, w, n, is_local: is_zone } => {
+        Cause::RingChanged => changes().next().is_some(),
+        Cause::Small { r, w, n, is_local: is_zone } => {
             let setup_n = raw.run.script().setup.quorum.n();
             let is_n = *n == setup_n || changes().any(|change| *change == Change::Replicas(*n));
             (*r, *w) == (get.needed, put.needed)
                 && r + w <= *n
                 && if *is_zone { is_local == [true; 2] } else { is_n }
         }
-        Ground::Zones => is_local.contains(&true),
-        Ground::Sloppy => {
+        Cause::Zones => is_local.contains(&true),
+        Cause::Sloppy => {
             let has_fallback = |request| !raw.fallbacks(request, at).is_empty();
             let is_sloppy =
                 [get, put].iter().any(|request| request.strictness != Strictness::Strict);
@@ -74,27 +74,27 @@ pub fn holds(raw: &Raw<'_>, flag: &Flag, ground: &Ground) -> bool {
                     || has_fallback(put.request)
                     || changes().next().is_some())
         }
-        Ground::Bypassed { put, primary } => {
+        Cause::Bypassed { put, primary } => {
             !raw.fallbacks(get.request, at).is_empty()
                 && raw.stores(*put, *primary, at).next().is_some()
         }
-        Ground::HandedOff { put, node, at } => {
+        Cause::HandedOff { put, node, at } => {
             matches!(noted(raw.record(*at)), Some((by, Fact::HintDeleted { .. })) if by == (*node).into())
                 && raw.stores(*put, *node, *at).next().is_some()
         }
-        Ground::Removed(node) => changes().any(|change| change.dead_node() == Some(*node)),
-        Ground::Resized(n) => changes().any(|change| *change == Change::Replicas(*n)),
-        Ground::FormerMember(node) => {
+        Cause::Removed(node) => changes().any(|change| change.dead_node() == Some(*node)),
+        Cause::Resized(n) => changes().any(|change| *change == Change::Replicas(*n)),
+        Cause::FormerMember(node) => {
             let took_part = |request| {
                 raw.sent(request, at)
                     .any(|sent| [sent.name.from, sent.name.to].contains(&(*node).into()))
             };
             (took_part(get.request) || took_part(put.request)) && changes().next().is_some()
         }
-        Ground::Unconfirmed(put) => {
+        Cause::Unconfirmed(put) => {
             raw.ends.get(put).is_none_or(|(end, ended)| **ended != Ended::Stored || *end > began)
         }
-        Ground::DiskLost { put, node, at: lost, is_fence, is_last } => {
+        Cause::DiskLost { put, node, at: lost, is_fence, is_last, .. } => {
             let is_loss = match &raw.record(*lost).event {
                 TraceEvent::DiskChanged { node: of, slots, .. } => {
                     of == node && !is_fence && slots.iter().any(|(slot, _)| slot.key == flag.key)
@@ -119,7 +119,7 @@ pub fn holds(raw: &Raw<'_>, flag: &Flag, ground: &Ground) -> bool {
                 && raw.stores(*put, *node, *lost).next().is_some()
                 && (!is_last || is_back || is_gone())
         }
-        Ground::SuccessorLost { put, node, at: lost } => {
+        Cause::SuccessorLost { put, node, at: lost } => {
             let is_loss = match &raw.record(*lost).event {
                 TraceEvent::DiskChanged { node: of, .. }
                 | TraceEvent::DiskCompleted { node: of, outcome: Outcome::Removal(_), .. } => {
@@ -131,7 +131,7 @@ pub fn holds(raw: &Raw<'_>, flag: &Flag, ground: &Ground) -> bool {
             let mut others = raw.requests.iter().filter(|(_, (_, other))| other.key == flag.key);
             is_loss && !has_stored(put) && others.any(|(other, _)| has_stored(other))
         }
-        Ground::Corrupted(request) => {
+        Cause::Corrupted(request) => {
             raw.sent(*request, at).flat_map(|sent| &sent.arrivals).any(|arrival| {
                 matches!(
                     raw.record(EventId(arrival.0 - 1)).event,
@@ -139,24 +139,24 @@ pub fn holds(raw: &Raw<'_>, flag: &Flag, ground: &Ground) -> bool {
                 )
             })
         }
-        Ground::Forged(_) => raw.requests.values().any(|(id, other)| {
+        Cause::Forged(_) => raw.requests.values().any(|(id, other)| {
             *id < at
                 && other.key == flag.key
                 && matches!(other.access, Access::Put { context: ContextChoice::Forged, .. })
         }),
-        Ground::PlainClocks(put) => config.versions == Versioning::Clocks && has_rival(put),
-        Ground::LastWriteWins(put) => config.versions == Versioning::Newest && has_rival(put),
-        Ground::Truncated(_) => has_fact(&|fact| matches!(fact, Fact::ClockTruncated { .. })),
-        Ground::Twice { put, first, second } => {
+        Cause::PlainClocks(put) => config.versions == Versioning::Clocks && has_rival(put),
+        Cause::LastWriteWins(put) => config.versions == Versioning::Newest && has_rival(put),
+        Cause::Truncated(_) => has_fact(&|fact| matches!(fact, Fact::ClockTruncated { .. })),
+        Cause::Twice { put, first, second } => {
             coordinated(*put, *first) > usize::from(first == second)
                 && coordinated(*put, *second) > 0
         }
-        Ground::Collected { delete, grace, .. } => {
+        Cause::Collected { delete, grace, .. } => {
             matches!(raw.requests[delete].1.access, Access::Put { value: None, .. })
                 && is_collected()
                 && grace.is_none_or(|grace| config.gc_grace == Some(grace))
         }
-        Ground::OldCopy(_) => {
+        Cause::OldCopy(_) => {
             raw.commands(at).any(|it| {
                 matches!(
                     it,
@@ -166,7 +166,8 @@ pub fn holds(raw: &Raw<'_>, flag: &Flag, ground: &Ground) -> bool {
                 )
             }) || config.engine == dynamo_core::storage::EngineKind::Buffered
         }
-        Ground::OldMessage(_) => is_collected(),
-        Ground::Outsider(_) => changes().next().is_some(),
+        Cause::OldMessage(_) => is_collected(),
+        Cause::Outsider(_) => changes().next().is_some(),
+        other => panic!("{other:?} is not about a wrong result"),
     }
 }

@@ -17,7 +17,7 @@ pub(super) fn is_request(kind: MessageKind) -> bool {
 }
 
 /// Whether a message travels toward the replicas, and is no reply.
-pub(super) fn is_outbound(kind: MessageKind) -> bool {
+pub fn is_outbound(kind: MessageKind) -> bool {
     use MessageKind::{DurableWrite, Read, Write};
     is_request(kind) || matches!(kind, Read | Write | DurableWrite)
 }

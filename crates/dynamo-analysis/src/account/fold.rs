@@ -405,7 +405,8 @@ impl Contact {
         self.counts_from > self.response
     }
 
-    pub(crate) fn is_silent(&self) -> bool {
+    /// Whether it has neither responded nor declined.
+    pub fn is_silent(&self) -> bool {
         self.response.is_none() && !self.has_declined
     }
 }

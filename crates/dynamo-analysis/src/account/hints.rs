@@ -11,7 +11,7 @@ use super::tally::Tally;
 use super::{Account, Attempt, Claim, Contact, End, MessageObstacle, Statement};
 
 /// Primaries that neither have a successful put nor a hint for it.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Unhinted {
     /// What is wrong with them and with their fallbacks.
     pub faults: Vec<Statement>,

@@ -12,7 +12,7 @@ use super::past::Past;
 use super::{Account, Attempt, Claim, End, Halt, MessageObstacle, Statement, Transit};
 
 /// Why a request failed, or has an unknown outcome.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Failure {
     /// What went wrong on every path that the request took, in order.
     pub all: Vec<Statement>,

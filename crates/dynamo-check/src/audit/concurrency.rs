@@ -1,12 +1,9 @@
 //! Which existing versions a put is concurrent with, and why its client had not seen them.
 
-use std::fmt::Display;
-
-use dynamo_sim::View;
 use dynamo_sim::trace::EventId;
 
 use dynamo_core::collections::{Map, Set};
-use dynamo_core::{Endpoint, NodeId, RequestId, Versioning};
+use dynamo_core::{Endpoint, NodeId, RequestId};
 use dynamo_sim::links::Cuts;
 use dynamo_sim::script::ContextChoice;
 use dynamo_sim::trace::{Access, Started};
@@ -35,37 +32,6 @@ pub enum Unseen {
     MissedByRead,
     /// The client had read the version, but its last read did not return it.
     ContextReplaced,
-}
-
-impl Unseen {
-    /// The reason as a clause about a put, such as "c2 had not read the key".
-    pub fn describe(self, put: RequestId) -> String {
-        match self {
-            Unseen::BlindWrite => format!("{} wrote blind, without a context", put.client),
-            Unseen::Partitioned => {
-                format!("{} had not read the write across the partition", put.client)
-            }
-            Unseen::Overlapping => "neither context had the other’s write".into(),
-            Unseen::NeverRead => format!("{} had not read the key", put.client),
-            Unseen::OlderContext => format!("{} wrote with an outdated context", put.client),
-            Unseen::MissedByRead => missed_by_read(put.client),
-            Unseen::ContextReplaced => format!("a stale get had replaced {}’s context", put.client),
-        }
-    }
-
-    /// The same for the versioning scheme of a view. Last write wins uses no contexts.
-    pub fn describe_in(self, view: &View, put: RequestId) -> String {
-        if view.settings.config.versions != Versioning::Newest {
-            return self.describe(put);
-        }
-        match self {
-            Unseen::BlindWrite => format!("{} wrote blindly", put.client),
-            Unseen::OlderContext => format!("{} had not read that version", put.client),
-            Unseen::Overlapping => "both puts were in flight at the same time".into(),
-            Unseen::ContextReplaced => missed_by_read(put.client),
-            Unseen::Partitioned | Unseen::NeverRead | Unseen::MissedByRead => self.describe(put),
-        }
-    }
 }
 
 /// A version that a put is concurrent with.
@@ -182,8 +148,4 @@ pub(super) fn of(
     relevant
         .map(|with| Concurrent { with, reason: reason(with), replaced_by: successor(with) })
         .collect()
-}
-
-fn missed_by_read(client: impl Display) -> String {
-    format!("{client}'s last read had missed it")
 }

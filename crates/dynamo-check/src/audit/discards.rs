@@ -1,7 +1,6 @@
 //! The acknowledged writes that last write wins dropped, although no other write was based on them.
 
-use dynamo_core::{Key, RequestId};
-use dynamo_sim::View;
+use dynamo_core::{Key, NodeId, RequestId};
 use dynamo_sim::trace::{Access, EventId};
 
 use super::Audit;
@@ -21,33 +20,23 @@ pub struct Discard {
     pub event: EventId,
 }
 
+/// A wrong clock that let the earlier of two writes win.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Skew {
+    /// The node that stamped the earlier write.
+    pub ahead: NodeId,
+    /// The node that stamped the later write. It is the same if its clock stood still or went back.
+    pub behind: NodeId,
+}
+
 impl Discard {
-    /// The sentence of both the page and the CLI. `name` names the version that a put wrote.
-    pub fn describe(&self, name: &dyn Fn(RequestId) -> String) -> String {
-        Self::sentence(&format!("write {}", name(self.write)), &name(self.winner))
-    }
-
-    pub(crate) fn sentence(loser: &str, winner: &str) -> String {
-        format!(
-            "Last write wins discarded the acknowledged {loser}: {winner} won by timestamp, but was \
-             not based on it."
-        )
-    }
-
-    /// The sentence about a wrong clock, if that let the earlier write win.
-    pub fn skew(&self, audit: &Audit, view: &View) -> Option<String> {
+    /// The wrong clock that decided, if there is one.
+    pub fn skew(&self, audit: &Audit) -> Option<Skew> {
         let Overruled::Skew { by, ahead, behind, .. } = audit.oracle.puts.overruled(self.write)?
         else {
             return None;
         };
-        (by == self.winner).then(|| match ahead == behind {
-            true => format!("The clock of {} stood still or went back.", view.name(behind)),
-            false => format!(
-                "The clock of {} was behind that of {}.",
-                view.name(behind),
-                view.name(ahead)
-            ),
-        })
+        (by == self.winner).then_some(Skew { ahead, behind })
     }
 }
 

@@ -6,7 +6,7 @@ use dynamo_sim::script::Setting;
 use dynamo_sim::trace::EventId;
 use dynamo_sim::{Command, Moment, TraceEvent, reach};
 
-use super::{Diagnosis, Inquiry, Symptom};
+use super::{Cause, Diagnosis, Inquiry, Symptom};
 use crate::causes::{Causes, Source, is_fault};
 
 impl Inquiry<'_> {
@@ -29,12 +29,12 @@ impl Inquiry<'_> {
 
     pub(super) fn is_harmless(&self, source: Option<Source>) -> bool {
         let fault = source.and_then(|it| self.known.faults.origin(it));
-        fault.zip(self.causes.as_ref()).is_some_and(|(fault, causes)| !causes.contains(fault))
+        fault.zip(self.confirmed.as_ref()).is_some_and(|(fault, causes)| !causes.contains(fault))
     }
 
     /// False once the replays have shown that no membership change is a cause.
     pub(super) fn may_blame_ring(&self) -> bool {
-        let Some(causes) = &self.causes else { return true };
+        let Some(causes) = &self.confirmed else { return true };
         self.known.faults.all.iter().any(|fault| {
             matches!(fault.command, Command::Membership { .. }) && causes.contains(fault.origin)
         })
@@ -42,7 +42,7 @@ impl Inquiry<'_> {
 
     pub(super) fn conclude(mut self, mut steps: Vec<ChainStep>) -> Diagnosis {
         steps.retain(|it| it.role == ChainRole::Outcome || !self.is_harmless(self.source(it.id)));
-        let (all, causes) = (&self.known.faults.all, self.causes.unwrap_or_default());
+        let (all, causes) = (&self.known.faults.all, self.confirmed.unwrap_or_default());
         let (mut faults, mut possible) = (Vec::new(), Vec::new());
         for (index, fault) in all.iter().enumerate().filter(|(_, it)| causes.contains(it.origin)) {
             let is_possible = causes.possible.contains(&fault.origin);
@@ -53,11 +53,7 @@ impl Inquiry<'_> {
                 faults.push(fault.event);
                 possible.extend(is_possible.then_some(fault.event));
             } else if let Command::Set(Setting::Loss(rate)) = fault.command {
-                let doubt = if is_possible { "Possible cause: " } else { "" };
-                self.notes.insert(
-                    0,
-                    format!("{doubt}The network drops messages at random (loss={rate})."),
-                );
+                self.causes.insert(0, Cause::RandomLoss { rate, is_possible });
             }
         }
         for id in faults.iter().copied().chain(self.events) {
@@ -65,14 +61,7 @@ impl Inquiry<'_> {
                 steps.insert(at, ChainStep { id, role: ChainRole::Cause, messages: Vec::new() });
             }
         }
-        Diagnosis {
-            faults,
-            possible,
-            notes: self.notes,
-            steps,
-            grounds: self.grounds,
-            quorum_notes: self.quorum_notes,
-        }
+        Diagnosis { faults, possible, causes: self.causes, steps }
     }
 
     /// The fault that an event is, or that lost its message or raised its suspicion.

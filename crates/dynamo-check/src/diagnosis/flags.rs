@@ -5,8 +5,8 @@ use dynamo_core::{Fact, Key, NodeId, Operation, Outcome, RequestId, Store, Versi
 use dynamo_sim::trace::{Access, Ended, EventId};
 use dynamo_sim::{Moment, TraceEvent};
 
-use super::grounds::stores;
-use super::{Ground, Inquiry};
+use super::evidence::stores;
+use super::{Cause, Inquiry};
 use crate::audit::{Anomaly, Flag};
 use crate::causes::{Evidence, Gap, Reason, Revival, ring_change};
 use crate::oracle::StoreCause;
@@ -21,10 +21,10 @@ impl Inquiry<'_> {
             _ => self.missed_write(flag),
         }
         let is_corrupted = |it: &RequestId| self.account(*it).is_some_and(|it| it.is_corrupted());
-        if !self.grounds.iter().any(Ground::is_cause)
+        if !self.causes.iter().any(Cause::explains_anomaly)
             && let Some(request) = [flag.request, flag.write].into_iter().find(is_corrupted)
         {
-            self.state(Ground::Corrupted(request));
+            self.state(Cause::Corrupted(request));
         }
     }
 
@@ -56,14 +56,14 @@ impl Inquiry<'_> {
             && !writers.is_empty()
             && !readers.is_empty()
         {
-            self.state(Ground::Quorums { put, writers, readers });
+            self.state(Cause::Quorums { put, writers, readers });
         }
         if self.run.view_at(Moment::at(flag.acknowledged)).primaries(&flag.key)
             != self.view.primaries(&flag.key)
         {
             self.blame(ring_change(&flag.key, since, known));
             if self.may_blame_ring() {
-                self.state(Ground::RingChanged);
+                self.state(Cause::RingChanged);
             }
         }
         let evidence = Evidence::missed(put, get, known);
@@ -83,13 +83,12 @@ impl Inquiry<'_> {
             return;
         }
         if let Some(at) = self.handoff(flag, shared) {
-            self.state(Ground::HandedOff { put, node: shared.node, at });
+            self.state(Cause::HandedOff { put, node: shared.node, at });
         } else if Evidence::discarded(put, known).is_some() {
             self.overwritten(put);
         } else {
             if self.has_dropped(flag, shared.node) {
-                let (node, version) = (self.view.name(shared.node), (self.version)(put));
-                self.note(format!("{node} had dropped {version} when it ceased to be a replica."));
+                self.state(Cause::Dropped { put, node: shared.node });
             }
             let is_about_overlap = |it: &Evidence| {
                 matches!(it.reason(), Reason::Missed { gap: Gap::Small(_) | Gap::Zones, .. })
@@ -98,7 +97,7 @@ impl Inquiry<'_> {
         }
     }
 
-    /// Adds to the last note that a fault destroyed the hint for a replica that the read used.
+    /// States that a fault destroyed the hint for a replica that the read used.
     fn lost_hint(&mut self, flag: &Flag) -> Option<()> {
         let (readers, contacts) = (self.responders(flag.request), self.contacts(flag.write));
         let losses = self.known.losses.taken(flag.write, &self.known.oracle);
@@ -114,9 +113,7 @@ impl Inquiry<'_> {
             (is_lost && readers.iter().any(|reader| reader.node == owner))
                 .then_some((loss.node, owner))
         })?;
-        let [holder, owner] = [holder, owner].map(|node| self.view.name(node));
-        *self.notes.last_mut()? +=
-            &format!(" The hint for {owner} was lost from the disk of {holder}.");
+        self.state(Cause::HintLost { holder, owner });
         Some(())
     }
 
@@ -167,7 +164,7 @@ impl Inquiry<'_> {
         self.blame_request(flag.write, None);
         self.blame_request(flag.request, None);
         self.blame_disks(flag.write, None);
-        self.state(Ground::Unconfirmed(flag.write));
+        self.state(Cause::Unconfirmed(flag.write));
     }
 
     fn resurrected(&mut self, flag: &Flag, value: RequestId) {
@@ -176,7 +173,7 @@ impl Inquiry<'_> {
             && let Some((first, second)) = known.oracle.puts.coordinators(value)
         {
             self.blame(Evidence::repeated(value, known).map(|it| it.source));
-            return self.state(Ground::Twice { put: value, first, second });
+            return self.state(Cause::Twice { put: value, first, second });
         }
         if !known.oracle.puts.is_erased(delete) {
             self.cite(value, Evidence::truncated(value, known));
@@ -195,7 +192,7 @@ impl Inquiry<'_> {
             || self.cite(value, Evidence::truncated(value, known))
             || self.cite(delete, Evidence::discarded(delete, known))
             || self.cite(delete, Evidence::unrecovered(delete, EventId(0), known));
-        self.state(Ground::Collected { put: value, delete, grace });
+        self.state(Cause::Collected { put: value, delete, grace });
     }
 
     /// Whether a coordinator has given a put a version that a delete does not replace.
@@ -231,7 +228,7 @@ impl Inquiry<'_> {
         self.events.extend([puts.began(put)].into_iter().chain(puts.acknowledged(put)));
         if self.has_wrong_key(flag) {
             self.blame_request(put, None);
-            return self.state(Ground::Corrupted(put));
+            return self.state(Cause::Corrupted(put));
         }
         let taken = known.losses.taken(put, &known.oracle);
         let last = taken.iter().find(|(_, it)| it.at == flag.event);
@@ -274,7 +271,7 @@ impl Inquiry<'_> {
         let evidence = Evidence::discarded(write, self.known);
         if self.discarded(&|it| it.write == write) {
             self.blame(evidence.map(|it| it.source));
-            self.grounds.push(Ground::LastWriteWins(write));
+            self.state(Cause::LastWriteWins(write));
         } else if !self.cite(write, evidence) {
             return;
         }

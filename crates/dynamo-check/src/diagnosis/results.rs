@@ -3,10 +3,10 @@
 use dynamo_analysis::account::Claim;
 use dynamo_core::id::Subject;
 use dynamo_core::{Key, NodeId, RequestId, Sibling, Store, Versioning};
-use dynamo_sim::trace::{Ended, EventId, timeouts};
+use dynamo_sim::trace::{Ended, EventId};
 use dynamo_sim::{Time, TraceEvent};
 
-use super::{Inquiry, Symptom};
+use super::{Cause, Conflict, Inquiry, Symptom};
 use crate::audit::{Discard, Unseen};
 use crate::causes::{NOW, Source};
 use crate::oracle::puts_in;
@@ -63,13 +63,12 @@ impl<'a> Inquiry<'a> {
         self.discarded(&|it| is_returned(it.winner));
     }
 
-    /// Names the discarded writes that pass a test. Returns whether there are any.
+    /// States the discarded writes that pass a test. Returns whether there are any.
     pub(super) fn discarded(&mut self, test: &dyn Fn(&Discard) -> bool) -> bool {
         let all = self.audit.discards(self.end.0 as usize);
         for discard in all.iter().filter(|it| test(it)).take(MOST_PUTS) {
-            let skew = discard.skew(self.audit, self.view).map(|skew| format!(" {skew}"));
-            let [loser, winner] = [discard.write, discard.winner].map(self.version);
-            self.note(Discard::sentence(&loser, &winner) + &skew.unwrap_or_default());
+            let skew = discard.skew(self.audit);
+            self.state(Cause::Discarded { put: discard.write, winner: discard.winner, skew });
         }
         all.iter().any(test)
     }
@@ -83,15 +82,12 @@ impl<'a> Inquiry<'a> {
             if is_mutual && puts.began(other.with) > puts.began(put) {
                 continue;
             }
-            let mut reason = other.reason.describe_in(self.view, put);
+            let mut why = Conflict::Unseen(other.reason);
             if matches!(other.reason, Unseen::MissedByRead | Unseen::ContextReplaced)
                 && other.with.client == put.client
                 && self.view.settings.config.versions != Versioning::Newest
             {
-                reason = format!(
-                    "{} wrote both, but in between a stale get replaced its context",
-                    put.client
-                );
+                why = Conflict::OwnWrite;
             }
             if other.reason == Unseen::Partitioned
                 && let Some(round) = rounds.iter().find(|it| it.decided.is_some()).or(rounds.last())
@@ -100,29 +96,24 @@ impl<'a> Inquiry<'a> {
                 let cut =
                     self.known.faults.partition(round.by, there.into(), (round.began, round.began));
                 if self.is_harmless(cut) {
-                    reason = format!("{} had not read that version", put.client);
                     // Replays that looked for another symptom say nothing about the conflict.
-                    if matches!(self.symptom, Some(Symptom::Siblings(..))) {
-                        reason += ". They conflict even without the partition";
-                    }
+                    why = match self.symptom {
+                        Some(Symptom::Siblings(..)) => Conflict::UnreadWithoutPartition,
+                        _ => Conflict::Unread,
+                    };
                 } else {
                     self.blame(cut);
                     self.fallbacks(put, None);
                 }
             }
-            self.note(format!(
-                "{} is concurrent with {}: {reason}.",
-                self.opening(put),
-                (self.version)(other.with)
-            ));
+            self.state(Cause::Concurrent { put, rival: other.with, why });
             if let Some(successor) = other.replaced_by {
-                let (stale, successor) = (self.opening(other.with), (self.version)(successor));
-                self.note(format!("{stale} is a stale copy that {successor} has replaced."));
+                self.state(Cause::StaleCopy { put: other.with, successor });
             }
         }
     }
 
-    /// Names the fallbacks of a put, or those that concern one node.
+    /// States the fallbacks of a put, or those that concern one node.
     fn fallbacks(&mut self, put: RequestId, only: Option<NodeId>) {
         let asked = self.contacts(put);
         // A fallback that did not respond was followed by another for the same primary.
@@ -142,15 +133,11 @@ impl<'a> Inquiry<'a> {
         {
             used.retain(|fallback| !nodes.contains(&fallback.place()));
             if only.is_some_and(|node| nodes.contains(&node)) {
-                self.notes.extend(account.words(self.view).unhinted(&unhinted));
+                self.state(Cause::Unhinted { put, unhinted });
             }
         }
-        let nodes = self.nodes(&used);
-        if !nodes.is_empty() {
-            self.note(format!(
-                "The quorum is sloppy, so {} was sent to {nodes}.",
-                (self.version)(put)
-            ));
+        if !used.is_empty() {
+            self.state(Cause::Fallbacks { put, fallbacks: used });
         }
     }
 
@@ -158,14 +145,7 @@ impl<'a> Inquiry<'a> {
         if let Some(account) = self.account(request)
             && let Some(failure) = account.failure(self.run.trace(), self.view)
         {
-            account
-                .words(self.view)
-                .lead(&failure.causes)
-                .into_iter()
-                .for_each(|lead| self.note(lead));
-            for statement in &failure.all {
-                self.note(account.words(self.view).sentence(&statement.claim));
-            }
+            self.state(Cause::Failed { request, failure });
         }
         self.blame_request(request, None);
         let (known, since) = (self.known, self.known.requests.began(request));
@@ -183,9 +163,7 @@ impl<'a> Inquiry<'a> {
         }
         let trace = self.run.trace();
         if self.account(request).is_some_and(|it| it.has_lacked_only_time(trace, self.view)) {
-            for warning in timeouts::request_warnings(&self.view.settings, trace, since) {
-                self.note(warning);
-            }
+            self.state(Cause::OutOfTime { began: since });
         }
     }
 
@@ -196,11 +174,7 @@ impl<'a> Inquiry<'a> {
             for put in change.offered.iter().take(MOST_PUTS) {
                 self.fallbacks(*put, Some(primary));
             }
-            self.note(format!(
-                "The hint was stored only on {}, so it can no longer be handed off to {}.",
-                self.view.name(node),
-                self.view.name(primary)
-            ));
+            self.state(Cause::OnlyHint { holder: node, owner: primary });
         }
     }
 
@@ -227,19 +201,15 @@ impl<'a> Inquiry<'a> {
         self.symptom = Some(Symptom::Lacks(node, key, put));
         self.blame_request(put, Some(node));
         self.fallbacks(put, Some(node));
-        let (name, version) = (self.view.name(node), (self.version)(put));
         let mut flights = self.known.io.flights.values().map(|it| &it.name);
         let losses = self.known.losses.taken(put, &self.known.oracle);
         if let Some(at) = losses.iter().filter(|(_, it)| it.node == node).map(|it| it.1.at).max() {
             self.blame_disks(put, Some(node));
-            self.note(self.removal(put, node, at));
+            self.state(Cause::CopyLost { put, node, is_unflushed: self.is_buffer_loss(at) });
         } else if flights.any(|it| it.subject == Subject::Request(put) && it.to == node.into()) {
-            self.note(format!("The write with {version} is still in flight to {name}."));
+            self.state(Cause::InFlight { put, node });
         } else if self.contacts(put).iter().all(|it| it.hint() != Some(node)) {
-            self.note(format!(
-                "No fallback stored {version} for {name}, so only read repair or \
-                anti-entropy will deliver it."
-            ));
+            self.state(Cause::NoFallback { put, node });
         }
     }
 }

@@ -3,8 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use dynamo_check::audit::{Anomaly, Audit};
-use dynamo_check::{Known, diagnosis};
+use dynamo_check::diagnosis::causes_of_flag;
+use dynamo_check::known::Known;
 use dynamo_core::{Key, RequestId};
+use dynamo_explain::notes::{Note, notes};
+use dynamo_explain::phrases::conflicts;
 use dynamo_explain::steps::naming::{Naming, Style};
 use dynamo_sim::trace::{Access, EventId};
 use dynamo_sim::{Run, View};
@@ -26,10 +29,9 @@ pub fn causes(run: &mut Run, audit: &Audit, own: &BTreeSet<RequestId>) -> Causes
         cursor.seek(run, record.moment);
         let view = cursor.view();
         let version = |put| Naming::new(view, Style::Nouns).of_put(put);
-        all.insert(
-            (flag.request, flag.event),
-            diagnosis::notes(run, audit, (view, &known), flag, &version),
-        );
+        let causes = causes_of_flag(run, audit, (view, &known), flag);
+        let notes = notes(run.trace(), view, &causes, &version);
+        all.insert((flag.request, flag.event), notes.iter().map(Note::sentence).collect());
         run.tidy();
     }
     all
@@ -73,7 +75,7 @@ pub fn losses(
             discard.event,
             (&discard.key, discard.write),
             &fate,
-            discard.skew(audit, view).as_slice(),
+            discard.skew(audit).map(|skew| conflicts::skew(view, skew) + ".").as_slice(),
         );
     }
     let lost = audit.flags().iter().filter(|flag| flag.anomaly == Anomaly::LostWrite);

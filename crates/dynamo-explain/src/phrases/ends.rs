@@ -2,10 +2,6 @@
 
 use std::fmt::Display;
 
-use dynamo_analysis::account::refusals::{
-    BAD_CONTEXT_AHEAD, BAD_CONTEXT_DAMAGED, BAD_CONTEXT_OTHER_KEY, NO_ROOM, too_few_answers,
-    too_few_primaries, too_few_reachable,
-};
 use dynamo_core::NodeId;
 use dynamo_core::effect::Refusal;
 use dynamo_core::wire::BadContext;
@@ -108,14 +104,22 @@ pub fn ended_after(ended: &Ended, asked: Option<NodeId>, names: Names<'_>) -> St
 /// Why a request certainly had no effect; goes on in a sentence.
 pub fn refusal(why: &Refusal) -> String {
     match why {
-        Refusal::TooFewReachable { reachable, needed } => too_few_reachable(reachable, needed),
-        Refusal::TooFewAnswers { answers, needed } => too_few_answers(answers, needed),
-        Refusal::BadContext(BadContext::Damaged) => BAD_CONTEXT_DAMAGED.into(),
-        Refusal::BadContext(BadContext::OtherKey) => BAD_CONTEXT_OTHER_KEY.into(),
-        Refusal::BadContext(BadContext::Ahead) => BAD_CONTEXT_AHEAD.into(),
+        Refusal::TooFewReachable { reachable, needed } => {
+            format!("only {reachable} of {needed} required nodes appeared reachable")
+        }
+        Refusal::TooFewAnswers { answers, needed } => {
+            format!("the read quorum was not reached ({answers} of {needed})")
+        }
+        Refusal::BadContext(BadContext::Damaged) => "the context is corrupted".into(),
+        Refusal::BadContext(BadContext::OtherKey) => "the context belongs to another key".into(),
+        Refusal::BadContext(BadContext::Ahead) => {
+            "the context refers to writes that this node never made".into()
+        }
         Refusal::NoAnswer => "no response".into(),
-        Refusal::TooFewPrimaries { reachable, needed } => too_few_primaries(reachable, needed),
-        Refusal::NoRoom => NO_ROOM.into(),
+        Refusal::TooFewPrimaries { reachable, needed } => {
+            format!("only {reachable} of {needed} required primary replicas appeared reachable")
+        }
+        Refusal::NoRoom => "the coordinator's disk is full".into(),
     }
 }
 

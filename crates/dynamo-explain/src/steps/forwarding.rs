@@ -7,6 +7,7 @@ use dynamo_sim::trace::{EventId, Trace};
 use dynamo_sim::transcript::stores_hint;
 
 use super::narrator::{Narrator, noted};
+use crate::claims::Words;
 
 /// A node forwards a request.
 pub(super) fn forward(it: &Narrator<'_>) -> Option<String> {
@@ -16,16 +17,16 @@ pub(super) fn forward(it: &Narrator<'_>) -> Option<String> {
         // The coordinator that gave up is not to blame.
         Claim::Forwarded { by, to, why: Forwarding::Returned(_) }
             if let Some(faults) =
-                account.words(view).lead(&account.faults_so_far(it.trace, view)) =>
+                Words::of(&account, view).lead(&account.faults_so_far(it.trace, view)) =>
         {
-            return Some(format!("{faults} {} now forwards to {}.", view.name(by), view.name(to)));
+            return Some(format!("{faults}. {} now forwards to {}.", view.name(by), view.name(to)));
         }
         Claim::Forwarded { why: Forwarding::Silent(node), .. } => {
             account.failed_forward(it.trace, view, node)
         }
         _ => None,
     };
-    account.words(view).forwards(&forward, fault.as_slice())
+    Words::of(&account, view).forwards(&forward, fault.as_slice())
 }
 
 /// Whether a node begins to coordinate a request in this record, because its forward timed out.
@@ -58,7 +59,7 @@ pub(super) fn own_hint(
     let name = it.names.node(attempt.outsider().filter(|_| !has_asked)?);
     let stores = stores_hint(what, it.names.node(owner));
     let fault = account.failed_forward(it.trace, view, owner);
-    Some(match account.words(view).present(fault.as_slice()) {
+    Some(match Words::of(&account, view).present(fault.as_slice()) {
         Some(fault) => format!("{fault}: {name} coordinates, and {stores}."),
         None => format!("{name} coordinates, and {stores}."),
     })

@@ -1,6 +1,6 @@
 //! Fallbacks and hints. A handoff ends when its hints are deleted.
 
-use dynamo_analysis::account::{Account, Claim, MessageObstacle, Words};
+use dynamo_analysis::account::{Account, Claim, MessageObstacle};
 use dynamo_core::id::TaskKind;
 use dynamo_core::message::{MessageName, Write};
 use dynamo_core::{Endpoint, Fact, Key, Message, NodeId, Operation, Outcome, Strictness};
@@ -12,6 +12,7 @@ use super::narrator::{MOST_READ, Narrator};
 use super::subject::{StepKind, StepSubject};
 use super::timeline::{At, Timeline};
 use super::writes::Fate;
+use crate::claims::Words;
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Handoff {
@@ -102,7 +103,12 @@ pub(super) fn fallback(it: &Narrator<'_>, by: Endpoint, to: NodeId, missing: Nod
     let silent = || format!("{} does not respond", it.names.node(missing));
     let fault = || {
         let (view, account) = (it.view?, Account::behind(it.trace, it.view?, it.id)?);
-        account.words(view).present(&account.lasting_faults(it.trace, view, by, &[missing])?)
+        Words::of(&account, view).present(&account.lasting_faults(
+            it.trace,
+            view,
+            by,
+            &[missing],
+        )?)
     };
     let reason = reason(it, missing).or_else(fault).unwrap_or_else(silent);
     let is_cut = it.view.is_some_and(|it| it.links.cuts.holds_back(by, to.into()));
@@ -206,7 +212,7 @@ fn reason(it: &Narrator<'_>, node: NodeId) -> Option<String> {
     if claim.is_obvious() && !is_released(&claim, view) {
         return None;
     }
-    account.words(view).clause(&claim).map(Words::capitalized)
+    Words::of(&account, view).clause(&claim).map(Words::capitalized)
 }
 
 /// Whether a claim is about a hold that the picture no longer shows.

@@ -8,6 +8,7 @@ use dynamo_sim::trace::{Access, Doubt, Ended};
 use dynamo_sim::{Run, english};
 
 use super::Writer;
+use crate::claims::Words;
 use crate::phrases::{refusal, setback_predicate};
 use crate::steps::counted_fallbacks;
 use crate::steps::explanation::opening;
@@ -165,7 +166,7 @@ impl Writer<'_> {
 
     /// What kept the request from every coordinator, after a colon.
     fn obstacle(&self) -> String {
-        let words = self.account.words(self.view);
+        let words = Words::of(self.account, self.view);
         let clause = self.causes.iter().find_map(|cause| words.clause(&cause.claim));
         clause.map(|clause| format!(": {clause}")).unwrap_or_default()
     }

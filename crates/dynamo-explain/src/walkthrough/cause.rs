@@ -6,6 +6,7 @@ use dynamo_sim::trace::{Doubt, Ended};
 
 use super::Writer;
 use super::answer::Outcome;
+use crate::claims::Words;
 use crate::phrases::{refusal, setback_predicate};
 
 impl Writer<'_> {
@@ -38,7 +39,7 @@ impl Writer<'_> {
         if matches!(ended, Ended::Failed(Refusal::BadContext(_))) {
             return None;
         }
-        let words = self.account.words(self.view);
+        let words = Words::of(self.account, self.view);
         let causes = self.account.causes_of_failure(self.trace, self.view, failure);
         let cause = match self.short_timeout(&causes) {
             Some(timeout) => timeout,

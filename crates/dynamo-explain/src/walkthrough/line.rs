@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use dynamo_analysis::account::{Attempt, Claim, Fault, Words};
+use dynamo_analysis::account::{Attempt, Claim, Fault};
 use dynamo_analysis::letters::hue;
 use dynamo_analysis::replicas::Notation;
 use dynamo_core::clock::Dot;
@@ -11,6 +11,7 @@ use dynamo_sim::trace::{EventId, Trace};
 use dynamo_sim::{TraceEvent, View};
 
 use super::{WhyStep, Writer};
+use crate::claims::Words;
 use crate::phrases::Names;
 
 /// Further versions are only counted.
@@ -152,11 +153,11 @@ impl Writer<'_> {
     }
 
     fn wording(&self, claim: &Claim) -> String {
-        let words = self.account.words(self.view);
+        let words = Words::of(self.account, self.view);
         // The clause for a response that did not count leaves out the rule.
         match words.clause(claim).filter(|_| !matches!(claim, Claim::Uncounted { .. })) {
             Some(clause) => Words::capitalized(clause),
-            None => words.sentence(claim).trim_end_matches('.').into(),
+            None => words.sentence(claim),
         }
     }
 

@@ -10,6 +10,7 @@ use dynamo_sim::trace::{Access, EventId};
 use dynamo_sim::{TraceEvent, english};
 
 use super::{State, WhyLine, WhyStep, Writer};
+use crate::phrases::conflicts;
 
 impl Writer<'_> {
     /// `outages` includes the records in which hints were delivered.
@@ -107,7 +108,7 @@ impl Writer<'_> {
         let rivals = self.result().map_or(&[][..], |_| self.audit.concurrent(put));
         for same in rivals.chunk_by(|one, other| one.reason == other.reason) {
             let puts: Vec<RequestId> = same.iter().map(|rival| rival.with).collect();
-            let reason = WhyLine::text(&same[0].reason.describe_in(self.view, put));
+            let reason = WhyLine::text(&conflicts::unseen(self.view, put, same[0].reason));
             step.say("Concurrent with {}: {}", &[self.clocks(&puts), reason]);
         }
         for rival in rivals {

@@ -23,6 +23,7 @@ use super::sources::{self, Sources};
 use super::{Highlight, Part, State, WhyLine, WhyStep};
 use crate::causes;
 use crate::causes::Told;
+use crate::notes::{Note, notes};
 use crate::phrases::Names;
 use crate::source::Source;
 use crate::steps::explanation;
@@ -71,9 +72,10 @@ impl Story {
 
         let naming = Naming { view, style: Style::Nouns, focus };
         let diagnosis = match replays {
-            true => diagnose(run, audit, question, &|put| naming.of_put(put)),
+            true => diagnose(run, audit, question),
             false => Diagnosis::default(),
         };
+        let notes = notes(run.trace(), view, &diagnosis.causes, &|put| naming.of_put(put));
         let told = tell(run, &diagnosis, letters);
         let found = sources::result(run, question).map(|(_, found)| found).unwrap_or_default();
         let (opening, faults) = match (&flag, told.last()) {
@@ -95,6 +97,7 @@ impl Story {
             flag: flag.as_ref(),
             found: &found,
             diagnosis: &diagnosis,
+            notes: &notes,
             told: &told,
             chips: key.map(|key| Chips::of(run.trace(), view, key)),
         };
@@ -132,6 +135,7 @@ struct Author<'a> {
     /// The puts whose versions the get in question has returned.
     found: &'a [RequestId],
     diagnosis: &'a Diagnosis,
+    notes: &'a [Note],
     told: &'a [Told],
     /// An event need not be about a key.
     chips: Option<Chips<'a>>,

@@ -7,9 +7,10 @@ mod markup;
 mod reads;
 mod writes;
 
-use dynamo_analysis::account::{Account, Statement, Words};
+use dynamo_analysis::account::{Account, Statement};
 use dynamo_analysis::replicas::{Notation, merged};
 use dynamo_core::{Key, NodeId, RequestId, Versioning};
+use dynamo_explain::claims::Words;
 use dynamo_explain::steps::{RunStep, StepKind, StepSubject, versions};
 use dynamo_sim::view::RequestView;
 use dynamo_sim::{View, english};
@@ -137,8 +138,8 @@ impl Scene<'_> {
     ) -> Option<String> {
         let account = self.account(request)?;
         let failure = account.failure(self.run.get().trace(), self.view);
-        let summary =
-            account.words(self.view).summary(&failure.filter(|it| is_wanted(&it.decisive))?, 2)?;
+        let summary = Words::of(&account, self.view)
+            .summary(&failure.filter(|it| is_wanted(&it.decisive))?, 2)?;
         Some(Words::capitalized(summary) + ".")
     }
 

@@ -155,7 +155,7 @@ impl Findings {
         let Some(moment) = moment else { return false };
         let Some(flag) = self.unexplained.take() else { return cursor.confirm(&run.get(), moment) };
         let question = Question::Event(flag.event);
-        let diagnosis = diagnose(&run.get(), &run.audit(), &question, &|_| String::new());
+        let diagnosis = diagnose(&run.get(), &run.audit(), &question);
         let view = run.get().view_at(moment);
         let (text, _) = opening::of_diagnosis(run.get().trace(), &view, &flag, &diagnosis);
         self.openings.push((flag.event, text));

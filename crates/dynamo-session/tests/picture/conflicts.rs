@@ -2,8 +2,8 @@
 
 use crate::integration::driver;
 use dynamo_analysis::causality::Question;
-use dynamo_check::report;
 use dynamo_check::summary::Summary;
+use dynamo_explain::review::report;
 use dynamo_explain::walkthrough;
 use dynamo_scene::layout::Size;
 use dynamo_session::session::{Navigate, Playback, Session};

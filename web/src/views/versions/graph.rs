@@ -6,7 +6,7 @@ use dynamo_analysis::replicas::{Notation, merged};
 use dynamo_check::audit::Discard;
 use dynamo_core::{Key, Operation, RequestId, Versioning, Versions};
 use dynamo_explain::excerpt;
-use dynamo_explain::phrases::Names;
+use dynamo_explain::phrases::{Names, conflicts};
 use dynamo_session::shown::written;
 use dynamo_sim::trace::Trace;
 use dynamo_sim::{TraceEvent, View, english};
@@ -227,7 +227,7 @@ impl<'a> Graph<'a> {
                 discards
                     .iter()
                     .rfind(|discard| discard.write == it.put)
-                    .map(|it| it.describe(&name)),
+                    .map(|it| conflicts::discard(it, &name)),
                 dropped.map(|entries| format!("Truncation dropped {entries}.")),
                 others(&it.in_conflict, true)
                     .map(|it| format!("False conflict: its client had read {it}.")),

@@ -8,6 +8,7 @@ use dynamo_core::{Duration, Endpoint, NodeId, Timer};
 use dynamo_sim::trace::Trace;
 use dynamo_sim::{View, english};
 
+use crate::claims::Words;
 use crate::phrases::{Names, length, listed};
 use crate::steps::narrator::{counted_fallbacks, nodes};
 
@@ -61,7 +62,7 @@ impl<'a> Delay<'a> {
 
     /// The causes as a sentence, without its full stop.
     pub(crate) fn cause_sentence(&self) -> Option<String> {
-        let words = self.account.words(self.view);
+        let words = Words::of(self.account, self.view);
         // With R or W = N, one missing replica is enough to make a request wait.
         let has_waited = self.has_timed_out || !self.awaited_replicas().is_empty();
         let rule = if has_waited { words.rule_of_all(self.trace) } else { None };
@@ -90,7 +91,7 @@ impl<'a> Delay<'a> {
         if self.has_timed_out || !self.awaited.is_empty() || effects.is_empty() {
             effects.push(format!("took {}", length(self.latency)));
         }
-        format!("the {} {}", self.account.words(self.view).verb(), listed(&effects))
+        format!("the {} {}", Words::of(self.account, self.view).verb(), listed(&effects))
     }
 
     /// The coordinator, if the request waited because that was slow.
@@ -139,7 +140,7 @@ pub fn remark(trace: &Trace, view: &View, account: &Account) -> Option<String> {
             detours.into_iter().find(|detour| !detour.reason.claim.is_obvious())?
         }
     };
-    account.words(view).detour(&detour)
+    Words::of(account, view).detour(&detour)
 }
 
 /// Those of the awaited nodes that responded to the coordinator in time, apart from itself.

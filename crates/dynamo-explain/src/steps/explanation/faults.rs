@@ -1,6 +1,6 @@
 //! The faults behind a wrong result, as the first sentence of its story.
 
-use dynamo_analysis::account::{Account, Claim, Fault, Origin, Words};
+use dynamo_analysis::account::{Account, Claim, Fault, Origin};
 use dynamo_analysis::condition::harms_other_nodes;
 use dynamo_check::audit::Flag;
 use dynamo_core::{Endpoint, NodeId};
@@ -8,6 +8,7 @@ use dynamo_sim::script::FaultKind;
 use dynamo_sim::trace::{EventId, Trace};
 use dynamo_sim::{TraceEvent, View};
 
+use crate::claims::Words;
 use crate::phrases::{CauseWords, FaultWords, Names};
 use crate::steps::narrator::nodes;
 
@@ -152,7 +153,7 @@ impl Wording<'_> {
     /// Says when a node crashed: after the write, or before it and without a restart until then, or
     /// before it with such a restart.
     fn crash(&self, id: EventId, node: Option<NodeId>) -> Clause {
-        let verb = self.write.words(self.view).verb();
+        let verb = Words::of(self.write, self.view).verb();
         if self.write.ended.as_ref().is_some_and(|(end, _)| *end < id) {
             return action(&format!("crashed after the {verb}"));
         }

@@ -2,7 +2,7 @@
 
 use dynamo_analysis::account::Origin;
 use dynamo_check::audit::{Anomaly, Audit, Flag};
-use dynamo_check::diagnosis::{Diagnosis, Ground};
+use dynamo_check::diagnosis::{Cause, Diagnosis};
 use dynamo_core::RequestId;
 use dynamo_core::ring::Replica;
 use dynamo_sim::View;
@@ -22,20 +22,20 @@ pub fn of_diagnosis(
     diagnosis: &Diagnosis,
 ) -> (String, Vec<Origin>) {
     let Some(faults) = faults::describe(trace, view, flag, &diagnosis.faults) else {
-        return (of_flag(view, flag, &diagnosis.grounds), Vec::new());
+        return (of_flag(view, flag, &diagnosis.causes), Vec::new());
     };
     let result = result(view, flag);
-    let text = match mechanism(&diagnosis.grounds) {
+    let text = match mechanism(&diagnosis.causes) {
         Some(mechanism) => format!("{}. So {result}: {mechanism}.", faults.text),
         None => format!("{}. So {result}.", faults.text),
     };
     (text, faults.origins)
 }
 
-/// A wrong result, with the first cause among the grounds of its diagnosis.
-pub fn of_flag(view: &View, flag: &Flag, grounds: &[Ground]) -> String {
+/// A wrong result, with the first cause of its diagnosis.
+pub fn of_flag(view: &View, flag: &Flag, causes: &[Cause]) -> String {
     let result = result(view, flag);
-    match mechanism(grounds) {
+    match mechanism(causes) {
         Some(mechanism) => format!("{result} because {mechanism}."),
         None => result + ".",
     }
@@ -53,16 +53,16 @@ fn result(view: &View, flag: &Flag) -> String {
     }
 }
 
-fn mechanism(grounds: &[Ground]) -> Option<&'static str> {
-    let moved = || grounds.contains(&Ground::RingChanged).then_some(REPLICAS_CHANGED);
-    grounds.iter().find_map(|ground| cause(ground, grounds)).or_else(moved)
+fn mechanism(causes: &[Cause]) -> Option<&'static str> {
+    let moved = || causes.contains(&Cause::RingChanged).then_some(REPLICAS_CHANGED);
+    causes.iter().find_map(|cause| kind_of(cause, causes)).or_else(moved)
 }
 
 /// Which of the two requests has depended on a fallback.
-fn sloppy_quorum(grounds: &[Ground]) -> &'static str {
+fn sloppy_quorum(causes: &[Cause]) -> &'static str {
     let has_fallback = |nodes: &[Replica]| nodes.iter().any(|node| node.hint().is_some());
-    let quorums = grounds.iter().find_map(|ground| match ground {
-        Ground::Quorums { writers, readers, .. } => Some((writers, readers)),
+    let quorums = causes.iter().find_map(|cause| match cause {
+        Cause::Quorums { writers, readers, .. } => Some((writers, readers)),
         _ => None,
     });
     match quorums {
@@ -75,28 +75,44 @@ fn sloppy_quorum(grounds: &[Ground]) -> &'static str {
 }
 
 /// The kind of a cause. The steps have its nodes and numbers.
-fn cause(ground: &Ground, all: &[Ground]) -> Option<&'static str> {
-    Some(match ground {
-        Ground::Quorums { .. } | Ground::RingChanged => return None,
-        Ground::Small { .. } => "the quorums shared no node, which R + W ≤ N allows",
-        Ground::Zones => "a quorum stayed within its zone",
-        Ground::Sloppy => sloppy_quorum(all),
-        Ground::Bypassed { .. } => READ_OF_FALLBACK,
-        Ground::HandedOff { .. } => "a fallback had already handed it off",
-        Ground::Removed(_) | Ground::Resized(_) => REPLICAS_CHANGED,
-        Ground::FormerMember(_) | Ground::Outsider(_) => "a former member took part",
-        Ground::Unconfirmed(_) => "that write was not confirmed",
-        Ground::DiskLost { is_last: true, .. } => "no copy of the latest write survived",
-        Ground::DiskLost { .. } | Ground::SuccessorLost { .. } => "a node lost data",
-        Ground::Corrupted(_) => "a message was corrupted",
-        Ground::Forged(_) => "a context was forged",
-        Ground::PlainClocks(_) => "plain vector clocks hid a conflict",
-        Ground::LastWriteWins(_) => "last write wins kept a write with a higher timestamp",
-        Ground::Truncated(_) => "a vector clock was truncated",
-        Ground::Twice { .. } => "one put had two coordinators",
-        Ground::Collected { .. } | Ground::OldCopy(_) | Ground::OldMessage(_) => {
+fn kind_of(cause: &Cause, all: &[Cause]) -> Option<&'static str> {
+    Some(match cause {
+        Cause::Small { .. } => "the quorums shared no node, which R + W ≤ N allows",
+        Cause::Zones => "a quorum stayed within its zone",
+        Cause::Sloppy => sloppy_quorum(all),
+        Cause::Bypassed { .. } => READ_OF_FALLBACK,
+        Cause::HandedOff { .. } => "a fallback had already handed it off",
+        Cause::Removed(_) | Cause::Resized(_) => REPLICAS_CHANGED,
+        Cause::FormerMember(_) | Cause::Outsider(_) => "a former member took part",
+        Cause::Unconfirmed(_) => "that write was not confirmed",
+        Cause::DiskLost { is_last: true, .. } => "no copy of the latest write survived",
+        Cause::DiskLost { .. } | Cause::SuccessorLost { .. } => "a node lost data",
+        Cause::Corrupted(_) => "a message was corrupted",
+        Cause::Forged(_) => "a context was forged",
+        Cause::PlainClocks(_) => "plain vector clocks hid a conflict",
+        Cause::LastWriteWins(_) => "last write wins kept a write with a higher timestamp",
+        Cause::Truncated(_) => "a vector clock was truncated",
+        Cause::Twice { .. } => "one put had two coordinators",
+        Cause::Collected { .. } | Cause::OldCopy(_) | Cause::OldMessage(_) => {
             "an old copy outlived the tombstone"
         }
+        // These describe a wrong result, or concern another kind of result.
+        Cause::Quorums { .. }
+        | Cause::RingChanged
+        | Cause::Dropped { .. }
+        | Cause::HintLost { .. }
+        | Cause::Discarded { .. }
+        | Cause::Concurrent { .. }
+        | Cause::StaleCopy { .. }
+        | Cause::Fallbacks { .. }
+        | Cause::Unhinted { .. }
+        | Cause::Failed { .. }
+        | Cause::OutOfTime { .. }
+        | Cause::OnlyHint { .. }
+        | Cause::CopyLost { .. }
+        | Cause::InFlight { .. }
+        | Cause::NoFallback { .. }
+        | Cause::RandomLoss { .. } => return None,
     })
 }
 

@@ -8,6 +8,7 @@ use dynamo_core::effect::Refusal;
 use dynamo_sim::trace::{Doubt, Ended, Trace};
 use dynamo_sim::{View, english};
 
+use crate::claims::Words;
 use crate::phrases::{Names, is_unconfirmed};
 use crate::steps::explanation::delay::Delay;
 
@@ -21,7 +22,7 @@ pub(super) fn failure(
     account: &Account,
     ended: &Ended,
 ) -> Option<String> {
-    let (failure, words) = (account.failure(trace, view)?, account.words(view));
+    let (failure, words) = (account.failure(trace, view)?, Words::of(account, view));
     let (client, verb) = (account.started.request.client, words.verb());
     // Of two faults, either alone would be a false explanation.
     let mut faults = failure.causes.iter().filter_map(|cause| match &cause.claim {
@@ -70,7 +71,7 @@ pub(super) fn failure(
 /// The rest of a sentence about a get that a slow node has delayed.
 pub(super) fn delay(trace: &Trace, view: &View, account: &Account) -> Option<String> {
     let delay = Delay::of(trace, view, account)?;
-    let words = account.words(view);
+    let words = Words::of(account, view);
     let detour = delay.hidden_detour();
     let slow = delay.awaited.iter().find(|(_, fault)| *fault == Fault::Slow);
     // The picture shows a crash or a partition by itself.

@@ -6,6 +6,7 @@ use dynamo_sim::english;
 use dynamo_sim::trace::{Access, Ended, Started};
 
 use super::{Clause, Report, setbacks};
+use crate::claims::Words;
 use crate::phrases::{Names, ended_after, listed};
 use crate::steps::explanation::delay::Delay;
 use crate::steps::naming::{Naming, Style};
@@ -118,7 +119,7 @@ impl Report<'_> {
                 (count, _) => format!("{count} fallbacks counted toward W"),
             },
             Clause::Unhinted(unhinted) => {
-                self.account.words(view).unhinted(unhinted).unwrap_or_default()
+                Words::of(&self.account, view).unhinted(unhinted).unwrap_or_default()
             }
             Clause::Quorum(nodes) if has_room && !nodes.is_empty() => {
                 let rings = match self.account.success().map_or(1, |attempt| attempt.rings()) {

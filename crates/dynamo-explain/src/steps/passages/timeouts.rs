@@ -7,6 +7,7 @@ use dynamo_sim::trace::{Access, Ended, EventId, Trace};
 use dynamo_sim::{Moment, Time, TraceEvent, View, hold};
 
 use super::{Passage, Passages, Plot, armed, behind, causes};
+use crate::claims::Words;
 use crate::phrases::Names;
 use crate::steps::naming::Naming;
 use crate::steps::narrator::{nodes, noted, written};
@@ -189,7 +190,7 @@ pub(super) fn fallback(
     let [peers, to] = [&wait.peers[..], to].map(|all| nodes(Names::of(view), all));
     let (node, account) = (view.name(wait.node), Account::of(trace, view, request)?);
     let faults = account.lasting_faults(trace, view, wait.node.into(), &wait.peers);
-    Some(match faults.and_then(|faults| account.words(view).present(&faults)) {
+    Some(match faults.and_then(|faults| Words::of(&account, view).present(&faults)) {
         Some(faults) => format!("{faults}. Timeout: {node} {action} {role}{to}."),
         None => format!("{peers} timed out, so {node} {action} {role}{to}."),
     })

@@ -8,6 +8,7 @@ use dynamo_sim::trace::{Access, Ended, EventId, Record, Started};
 use dynamo_sim::view::RequestView;
 use dynamo_sim::{TraceEvent, english};
 
+use crate::claims::Words;
 use crate::phrases::{Names, ended_after, key_words, listed};
 use crate::steps::naming::{self, Style, Version};
 use crate::steps::narrator::{MOST_READ, Narrator, few, quoted, written};
@@ -158,7 +159,7 @@ pub(crate) fn lost_hint(it: &Narrator<'_>) -> Option<String> {
     let put = it.step.filter(|step| step.subject == StepSubject::Fallback)?.requests.last()?;
     let (view, account) = (it.view?, Account::of(it.trace, it.view?, *put)?);
     if let Some(unhinted) = account.unhinted(it.trace, view) {
-        return account.words(view).unhinted(&unhinted);
+        return Words::of(&account, view).unhinted(&unhinted);
     }
     let TraceEvent::MessageLost { sent, .. } = it.trace.get(it.id)?.event else { return None };
     let fallback = it.names.endpoint(it.trace.message(sent)?.0.to);

@@ -5,7 +5,7 @@ use dynamo_analysis::causality::Question;
 use dynamo_analysis::quorums::Counted;
 use dynamo_analysis::replies;
 use dynamo_check::audit::{Anomaly, Flag};
-use dynamo_check::diagnosis::Ground;
+use dynamo_check::diagnosis::Cause;
 use dynamo_core::{NodeId, RequestId};
 use dynamo_sim::trace::EventId;
 use dynamo_sim::{Moment, english};
@@ -33,9 +33,8 @@ impl Author<'_> {
         };
         step.lines.extend(self.sentences(faults));
         // The steps have said what the notes about the quorums say.
-        let is_news = |note: &&String| !self.diagnosis.is_about_quorums(note);
-        let notes = self.diagnosis.notes.iter().filter(is_news).take(MOST_NOTES);
-        step.lines.extend(notes.map(|note| sentence(note)));
+        let news = self.notes.iter().filter(|note| !note.is_about_quorums);
+        step.lines.extend(news.take(MOST_NOTES).map(|note| WhyLine::text(&note.text)));
         if step.lines.is_empty() {
             step.lines.extend(self.told.last().map(|outcome| sentence(&outcome.text)));
         }
@@ -141,7 +140,7 @@ impl Author<'_> {
         let caption = if both.is_empty() {
             let is_large =
                 usize::from(read.needed + write.needed) > self.view.primaries(&flag.key).len();
-            let is_sloppy = self.diagnosis.grounds.contains(&Ground::Sloppy);
+            let is_sloppy = self.diagnosis.causes.contains(&Cause::Sloppy);
             let remark = if is_sloppy && is_large { ", although R + W > N" } else { "" };
             step.say(&format!("The quorums do not overlap{remark}"), &[]);
             format!("No node is in both quorums, so the read misses {missed}.")
@@ -173,8 +172,8 @@ impl Author<'_> {
     }
 
     fn revived(&self) -> Option<String> {
-        self.diagnosis.grounds.iter().find_map(|ground| match ground {
-            Ground::Collected { put, .. } => {
+        self.diagnosis.causes.iter().find_map(|cause| match cause {
+            Cause::Collected { put, .. } => {
                 Some(format!("No reply has the tombstone, so the get returns {}.", self.name(*put)))
             }
             _ => None,

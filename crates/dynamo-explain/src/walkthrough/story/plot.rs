@@ -2,7 +2,7 @@
 
 use dynamo_analysis::causality::Question;
 use dynamo_check::audit::Anomaly;
-use dynamo_check::diagnosis::Ground;
+use dynamo_check::diagnosis::Cause;
 use dynamo_core::storage::Removal;
 use dynamo_core::{NodeId, Operation, Outcome, RequestId};
 use dynamo_sim::script::{FaultChange, FaultKind};
@@ -75,10 +75,10 @@ impl Author<'_> {
         }
         all.extend(self.puts().into_iter().filter_map(|put| self.birth(put)));
         all.extend(self.first_finder());
-        for ground in &self.diagnosis.grounds {
-            match *ground {
-                Ground::HandedOff { put, at, .. } => all.push((at, Kind::Handoff(put))),
-                Ground::Collected { put, delete, .. } => all.extend(self.revival(put, delete)),
+        for cause in &self.diagnosis.causes {
+            match *cause {
+                Cause::HandedOff { put, at, .. } => all.push((at, Kind::Handoff(put))),
+                Cause::Collected { put, delete, .. } => all.extend(self.revival(put, delete)),
                 _ => {}
             }
         }
@@ -126,7 +126,7 @@ impl Author<'_> {
                 if let Anomaly::Resurrected(value) = flag.anomaly {
                     puts.push(value);
                 }
-                others.extend(self.diagnosis.grounds.iter().filter_map(|it| self.opponent(it)));
+                others.extend(self.diagnosis.causes.iter().filter_map(|it| self.opponent(it)));
             }
             (None, _) if self.found.len() > 1 => {
                 if let Some((put, rival)) = opening::rivals(self.audit, self.found) {
@@ -155,10 +155,10 @@ impl Author<'_> {
     }
 
     /// The put that has displaced a write, or that a delete should have removed.
-    fn opponent(&self, ground: &Ground) -> Option<RequestId> {
-        match *ground {
-            Ground::Collected { put, .. } => Some(put),
-            Ground::LastWriteWins(lost) | Ground::PlainClocks(lost) => {
+    fn opponent(&self, cause: &Cause) -> Option<RequestId> {
+        match *cause {
+            Cause::Collected { put, .. } => Some(put),
+            Cause::LastWriteWins(lost) | Cause::PlainClocks(lost) => {
                 let discards = self.audit.discards(self.run.trace().count_until(self.view.moment));
                 let winner = discards.iter().rfind(|it| it.write == lost).map(|it| it.winner);
                 winner.or_else(|| self.rival(lost))

@@ -1,7 +1,8 @@
 //! Why a replay changes nothing.
 
-use dynamo_analysis::account::{Account, Words};
+use dynamo_analysis::account::Account;
 use dynamo_core::RequestId;
+use dynamo_explain::claims::Words;
 
 use super::Replayed;
 
@@ -16,7 +17,7 @@ impl Replayed {
         let last = accounts.last()?;
 
         if let Some(failure) = last.failure(run.trace(), view) {
-            let cause = last.words(view).summary(&failure, usize::MAX)?;
+            let cause = Words::of(last, view).summary(&failure, usize::MAX)?;
             return Some(Words::capitalized(format!("{cause} in the replay too.")));
         }
         let premise = &self.premise;

@@ -4,6 +4,8 @@ use dynamo_analysis::account::{Account, Claim};
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{Moment, Run};
 
+use crate::claims::Words;
+
 /// How many failed requests are examined.
 const MOST_EXAMINED: usize = 100;
 
@@ -18,7 +20,7 @@ pub(crate) fn warning(run: &Run) -> Option<String> {
         let account = Account::of(run.trace(), view, request.started.request)?;
         let failure = account.failure(run.trace(), view)?;
         failure.causes.iter().find(|cause| matches!(cause.claim, Claim::HintWindow { .. }))?;
-        let causes = account.words(view).summary(&failure, usize::MAX)?;
+        let causes = Words::of(&account, view).summary(&failure, usize::MAX)?;
         Some(format!("{} did not succeed: {causes}.", request.started.request))
     })
 }

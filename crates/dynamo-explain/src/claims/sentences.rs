@@ -1,54 +1,55 @@
 //! Each claim as a sentence of "Why?".
 
+use dynamo_analysis::account::{
+    Claim, Discount, Forwarding, Halt, MessageObstacle, RingCount, Skip,
+};
 use dynamo_core::Strictness;
 use dynamo_sim::trace::{Access, Loss};
 
 use super::Words;
-use crate::account::{Claim, Discount, Forwarding, Halt, MessageObstacle, RingCount, Skip};
+use crate::phrases::refusal;
 
 impl Words<'_> {
-    /// A claim in full.
+    /// A claim in full, without its last full stop.
     pub fn sentence(self, claim: &Claim) -> String {
         let started = &self.account.started;
         let (verb, letter, needed, client) =
             (self.verb(), self.letter(), started.needed, started.request.client);
         match claim {
             Claim::Faulty { node, why } => {
-                format!("{} was {}.", self.name(*node), self.state(*node, *why))
+                format!("{} was {}", self.name(*node), self.state(*node, *why))
             }
             Claim::Balanced(node) => {
-                format!("The load balancer sent the {verb} to {}.", self.name(*node))
+                format!("The load balancer sent the {verb} to {}", self.name(*node))
             }
             Claim::Forwarded { by, to, why } => {
                 let action = format!("forwarded the {verb} to {}", self.name(*to));
                 match why {
                     // The sentences before it say what became of the earlier forward.
                     Forwarding::Silent(_) | Forwarding::Returned(_) => {
-                        format!("{} then {action}.", self.name(*by))
+                        format!("{} then {action}", self.name(*by))
                     }
                     _ => self.forwarding(*by, *why, &action),
                 }
             }
             Claim::Retried { via } => {
                 let via = via.map(|node| format!(" through {}", self.name(node)));
-                format!("{client} had no response in time, and retried{}.", via.unwrap_or_default())
+                format!("{client} had no response in time, and retried{}", via.unwrap_or_default())
             }
             Claim::Unsure(node) => format!(
-                "No node stored the {verb}, but {} had forwarded it and cannot be sure of that.",
+                "No node stored the {verb}, but {} had forwarded it and cannot be sure of that",
                 self.name(*node)
             ),
-            Claim::AllReplicas => {
-                "Every node is already a replica, so there is no fallback.".into()
-            }
+            Claim::AllReplicas => "Every node is already a replica, so there is no fallback".into(),
             Claim::HintWindow { unused, .. } => format!(
-                "A replica that has not responded for max-hint-window gets no fallback, which ruled out {}.",
+                "A replica that has not responded for max-hint-window gets no fallback, which ruled out {}",
                 self.nodes(unused)
             ),
             Claim::NoHint { nodes, .. } => {
-                format!("No fallback stored a hint for {}.", self.nodes(nodes))
+                format!("No fallback stored a hint for {}", self.nodes(nodes))
             }
             Claim::Undelivered { kind, from, to, why } => {
-                let is_one_way = self.is_one_way(*from, *to);
+                let is_one_way = self.account.is_one_way(*from, *to);
                 let (what, from, to) = (self.message(*kind), self.name(*from), self.name(*to));
                 let fate = match why {
                     MessageObstacle::Lost(Loss::ReceiverDown) | MessageObstacle::Down => {
@@ -87,10 +88,10 @@ impl Words<'_> {
                         format!("was still in flight: {} was slow", self.name(*node))
                     }
                 };
-                format!("The {what} from {from} to {to} {fate}.")
+                format!("The {what} from {from} to {to} {fate}")
             }
             Claim::Altered { kind, from, to } => format!(
-                "The {} from {} to {} arrived corrupted, because checksums were off.",
+                "The {} from {} to {} arrived corrupted, because checksums were off",
                 self.message(*kind),
                 self.name(*from),
                 self.name(*to)
@@ -105,7 +106,7 @@ impl Words<'_> {
                     Halt::Declined => " replied that it does not own the key",
                     Halt::Fenced => " was fenced as a former member, and abandoned the request",
                 };
-                format!("{}{rest}.", self.name(*node))
+                format!("{}{rest}", self.name(*node))
             }
             Claim::Uncounted { node, why } => {
                 let rest = match (why, &started.access) {
@@ -122,7 +123,7 @@ impl Words<'_> {
                         self.name(*other)
                     ),
                 };
-                format!("{} responded, but {rest}.", self.name(*node))
+                format!("{} responded, but {rest}", self.name(*node))
             }
             Claim::Skipped { by, node, why } => {
                 let rest = match why {
@@ -132,18 +133,18 @@ impl Words<'_> {
                     }
                     Skip::Tried => "which it had already tried as the coordinator",
                 };
-                format!("{} did not ask {}, {rest}.", self.name(*by), self.name(*node))
+                format!("{} did not ask {}, {rest}", self.name(*by), self.name(*node))
             }
             Claim::WrongDetector { by } => {
                 format!(
-                    "{} chose its replicas with a failure detector that is wrong on purpose.",
+                    "{} chose its replicas with a failure detector that is wrong on purpose",
                     self.name(*by)
                 )
             }
             Claim::Shortfall { by, counted, needed } => {
                 let only = if counted.is_empty() { "" } else { "only " };
                 format!(
-                    "{} needed {needed} and counted {only}{}.",
+                    "{} needed {needed} and counted {only}{}",
                     self.name(*by),
                     self.nodes(counted)
                 )
@@ -161,48 +162,48 @@ impl Words<'_> {
                     )
                 };
                 format!(
-                    "During a membership change, a {verb} needs {letter} = {needed} on each ring. {} {} {}.",
+                    "During a membership change, a {verb} needs {letter} = {needed} on each ring. {} {} {}",
                     self.name(*by),
                     if *is_rejected { "could ask" } else { "counted" },
                     rings.iter().map(count).collect::<Vec<_>>().join(", and "),
                 )
             }
             Claim::Rejected { by, why } => {
-                format!("{} rejected the {verb}: {}.", self.name(*by), self.refusal(*why))
+                format!("{} rejected the {verb}: {}", self.name(*by), refusal(why))
             }
             Claim::TooFewReplicas { count, needed } => {
-                format!("The {verb} needed {needed} replicas, and only {count} could count.")
+                format!("The {verb} needed {needed} replicas, and only {count} could count")
             }
-            Claim::Met { by } => format!("{} had reached its quorum.", self.name(*by)),
+            Claim::Met { by } => format!("{} had reached its quorum", self.name(*by)),
             Claim::Waiting { by, nodes } => {
-                format!("{} was still waiting for {}.", self.name(*by), self.nodes(nodes))
+                format!("{} was still waiting for {}", self.name(*by), self.nodes(nodes))
             }
             Claim::Stored { nodes } => {
-                format!("{} stored the {verb}, but {client} cannot know that.", self.nodes(nodes))
+                format!("{} stored the {verb}, but {client} cannot know that", self.nodes(nodes))
             }
-            Claim::NoRing => format!("{client}’s library had not received a ring from any node."),
-            Claim::AllDown => "Every node was down, so none could take the request.".into(),
+            Claim::NoRing => format!("{client}’s library had not received a ring from any node"),
+            Claim::AllDown => "Every node was down, so none could take the request".into(),
             Claim::Mode => match started.strictness {
                 Strictness::Sloppy | Strictness::Strict => {
                     format!(
                         "The quorum is strict: {letter} = {needed} primary replicas must respond, \
-                         and fallbacks do not count."
+                         and fallbacks do not count"
                     )
                 }
                 Strictness::Local => format!(
                     "The quorum is local: {letter} = {needed} primary replicas in the \
-                     coordinator's zone must respond."
+                     coordinator's zone must respond"
                 ),
                 Strictness::Primaries(count) => format!(
                     "The quorum is sloppy, but {letter} = {needed} nodes must respond, including \
-                     {count} of the primary replicas."
+                     {count} of the primary replicas"
                 ),
             },
             Claim::NoHandoff => format!(
                 "{letter} = {needed} replicas must respond, and hinted handoff is off, so there \
-                 are no fallbacks."
+                 are no fallbacks"
             ),
-            Claim::GaveUp(after) => format!("{client} waits only {after} for a response."),
+            Claim::GaveUp(after) => format!("{client} waits only {after} for a response"),
         }
     }
 }

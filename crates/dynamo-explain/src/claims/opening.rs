@@ -1,12 +1,11 @@
 //! The sentence with which "Why?" opens: the causes of a result, and the rule that made them matter.
 
+use dynamo_analysis::account::{Cause, Claim, Failure, Fault, Halt, RingCount, Skip};
 use dynamo_core::{Change, Endpoint, Strictness};
 use dynamo_sim::script::FaultKind;
 use dynamo_sim::trace::Trace;
 
 use super::{Clause, Words};
-use crate::account::past::Past;
-use crate::account::{Cause, Claim, Failure, Fault, Halt, RingCount, Skip};
 
 impl Words<'_> {
     /// Causes and a rule as one sentence, without its full stop. `None` without a cause.
@@ -63,9 +62,7 @@ impl Words<'_> {
     pub fn rule_of_failure(self, trace: &Trace, failure: &Failure) -> Option<String> {
         let rule = self.rule_of_quorum(trace, failure);
         // Otherwise the opening would name a node that the request has not used, without a reason.
-        let past = Past { trace, view: self.view };
-        let newcomer = self.account.faults_of_next_primaries(past, failure).pop();
-        let Some(Claim::Faulty { node, .. }) = newcomer.map(|fault| fault.claim) else {
+        let Some(node) = self.account.faulty_newcomer(trace, self.view, failure) else {
             return rule;
         };
         let note = format!("{} was about to become a replica", self.name(node));
@@ -111,13 +108,7 @@ impl Words<'_> {
     }
 
     fn rule_of_rings(self, trace: &Trace, ring: &RingCount) -> String {
-        let past = Past { trace, view: self.view };
-        let pending = self.account.decisive().and_then(|attempt| {
-            let Endpoint::Node(node) = attempt.coordinator else { return None };
-            let membership = past.membership(node, attempt.end?.0);
-            Some(membership.pending.as_ref()?.change.clone())
-        });
-        let change = match pending {
+        let change = match self.account.pending_change(trace, self.view) {
             Some(Change::Join(member)) => format!("{} was joining", self.name(member.node)),
             Some(Change::Leave(node)) => format!("{} was leaving", self.name(node)),
             _ => "the ring was changing".into(),

@@ -1,9 +1,9 @@
 //! The wording of forwarding. Its caption is in the present tense, because it passes with the message.
 
+use dynamo_analysis::account::{Claim, Forwarding, Statement};
 use dynamo_core::NodeId;
 
 use super::{Tense, Words};
-use crate::account::{Claim, Forwarding, Statement};
 
 impl Words<'_> {
     /// Faults that still last, as part of a caption.
@@ -17,24 +17,24 @@ impl Words<'_> {
         let action = format!("forwards to {}", self.name(to));
         Some(match self.present(faults) {
             Some(fault) => format!("{fault}, so {} {action}.", self.name(by)),
-            None => self.forwarding(by, why, &action),
+            None => self.forwarding(by, why, &action) + ".",
         })
     }
 
-    /// A forwarder's action with its reason.
+    /// A forwarder's action with its reason, without a full stop.
     pub(super) fn forwarding(self, by: NodeId, why: Forwarding, action: &str) -> String {
         let by = self.name(by);
         match why {
-            Forwarding::NoReplica => format!("{by} is not a replica, so it {action}."),
-            Forwarding::NoMember => format!("{by} is not on the ring, so it {action}."),
-            Forwarding::DiskFull => format!("{by}’s disk was full, so it {action}."),
-            Forwarding::First => format!("{by} {action}, the first healthy replica."),
-            Forwarding::Fastest => format!("{by} {action}, the fastest in the last get."),
+            Forwarding::NoReplica => format!("{by} is not a replica, so it {action}"),
+            Forwarding::NoMember => format!("{by} is not on the ring, so it {action}"),
+            Forwarding::DiskFull => format!("{by}’s disk was full, so it {action}"),
+            Forwarding::First => format!("{by} {action}, the first healthy replica"),
+            Forwarding::Fastest => format!("{by} {action}, the fastest in the last get"),
             Forwarding::Silent(node) => {
-                format!("{} did not respond, so {by} {action}.", self.name(node))
+                format!("{} did not respond, so {by} {action}", self.name(node))
             }
             Forwarding::Returned(node) => {
-                format!("{} could not coordinate, so {by} {action}.", self.name(node))
+                format!("{} could not coordinate, so {by} {action}", self.name(node))
             }
         }
     }

@@ -5,21 +5,18 @@ mod opening;
 mod route;
 mod sentences;
 
+use dynamo_analysis::account::{
+    Account, Claim, Detour, Discount, Failure, Fault, Halt, MessageObstacle, RingCount, Skip,
+    Statement, Unhinted, is_outbound,
+};
 use dynamo_core::effect::Refusal;
 use dynamo_core::message::MessageKind;
-use dynamo_core::wire::BadContext;
+
 use dynamo_core::{Change, Endpoint, NodeId, Strictness};
 use dynamo_sim::trace::{Access, Loss};
 use dynamo_sim::{View, english};
 
-use super::{
-    Account, Claim, Detour, Discount, Failure, Fault, Halt, MessageObstacle, RingCount, Skip,
-    Statement, Unhinted,
-};
-use crate::account::refusals::{
-    BAD_CONTEXT_AHEAD, BAD_CONTEXT_DAMAGED, BAD_CONTEXT_OTHER_KEY, NO_ROOM, too_few_answers,
-    too_few_primaries, too_few_reachable,
-};
+use crate::phrases::refusal;
 
 /// More nodes than this are counted instead of named.
 const MOST_NAMED: usize = 5;
@@ -46,14 +43,12 @@ enum Tense {
     Present,
 }
 
-impl Account {
-    /// Its wording, with the display names of a view.
-    pub fn words<'a>(&'a self, view: &'a View) -> Words<'a> {
-        Words { account: self, view, tense: Tense::Past }
+impl<'a> Words<'a> {
+    /// The wording of an account, with the display names of a view.
+    pub fn of(account: &'a Account, view: &'a View) -> Self {
+        Words { account, view, tense: Tense::Past }
     }
-}
 
-impl Words<'_> {
     /// `get`, `put` or `delete`.
     pub fn verb(self) -> &'static str {
         match self.account.started.access {
@@ -121,19 +116,6 @@ impl Words<'_> {
         )
     }
 
-    fn refusal(self, why: Refusal) -> String {
-        match why {
-            Refusal::TooFewReachable { reachable, needed } => too_few_reachable(reachable, needed),
-            Refusal::TooFewPrimaries { reachable, needed } => too_few_primaries(reachable, needed),
-            Refusal::TooFewAnswers { answers, needed } => too_few_answers(answers, needed),
-            Refusal::BadContext(BadContext::Damaged) => BAD_CONTEXT_DAMAGED.into(),
-            Refusal::BadContext(BadContext::OtherKey) => BAD_CONTEXT_OTHER_KEY.into(),
-            Refusal::BadContext(BadContext::Ahead) => BAD_CONTEXT_AHEAD.into(),
-            Refusal::NoAnswer => "no response".into(),
-            Refusal::NoRoom => NO_ROOM.into(),
-        }
-    }
-
     /// Why a request failed, as part of a sentence with at most so many causes.
     pub fn summary(self, failure: &Failure, most: usize) -> Option<String> {
         let mut text = self.clauses(&failure.causes, most)?;
@@ -143,11 +125,11 @@ impl Words<'_> {
         Some(text)
     }
 
-    /// The faults among some causes, as the first sentence of an explanation.
+    /// The faults among some causes, as the first sentence of an explanation, without its full stop.
     pub fn lead(self, causes: &[Statement]) -> Option<String> {
         let mut faults = causes.to_vec();
         faults.retain(|cause| matches!(cause.claim, Claim::Faulty { .. }));
-        Some(self.clauses(&faults, usize::MAX)? + ".")
+        self.clauses(&faults, usize::MAX)
     }
 
     /// Some claims as part of a sentence.
@@ -155,13 +137,18 @@ impl Words<'_> {
         self.grouped(claims.iter().filter_map(|claim| self.short(claim))).join("; ")
     }
 
-    /// Why a put has left no hint.
+    /// Why a put has left no hint, as a sentence.
     pub fn unhinted(self, unhinted: &Unhinted) -> Option<String> {
+        Some(self.why_unhinted(unhinted)? + ".")
+    }
+
+    /// The same without its full stop.
+    pub(crate) fn why_unhinted(self, unhinted: &Unhinted) -> Option<String> {
         let faults = self.clauses(&unhinted.faults, 2)?;
         let reason = self.clause(&unhinted.reason.claim)?;
         Some(match unhinted.reason.claim {
-            Claim::NoHint { .. } => format!("{faults}: {reason}."),
-            _ => format!("{faults} and got no hint: {reason}."),
+            Claim::NoHint { .. } => format!("{faults}: {reason}"),
+            _ => format!("{faults} and got no hint: {reason}"),
         })
     }
 
@@ -192,16 +179,12 @@ impl Words<'_> {
         parts.into_iter().map(|(nodes, clause)| self.join(&nodes, clause)).collect()
     }
 
-    /// Whether only one direction between two endpoints was blocked.
-    fn is_one_way(self, one: Endpoint, other: Endpoint) -> bool {
-        let cuts = &self.account.blocked.cuts;
-        cuts.holds_back(one, other) != cuts.holds_back(other, one)
-    }
-
     fn state(self, node: NodeId, fault: Fault) -> &'static str {
         match fault {
             Fault::Down => "down",
-            Fault::Cut(from) if self.is_one_way(from, node.into()) => "behind a one-way link",
+            Fault::Cut(from) if self.account.is_one_way(from, node.into()) => {
+                "behind a one-way link"
+            }
             Fault::Cut(_) => "beyond the partition",
             Fault::Paused => "paused",
             Fault::Slow => "slow",
@@ -269,7 +252,7 @@ impl Words<'_> {
                 let (what, sender, receiver) =
                     (self.message(*kind), self.name(*from), self.name(*to));
                 let is_to_replica = matches!(kind, Read | Write | DurableWrite);
-                let is_outbound = super::fates::is_outbound(*kind);
+                let is_outbound = is_outbound(*kind);
                 let message = match is_outbound {
                     true => format!("the {what} to {receiver}"),
                     false => format!("{sender}’s {what}"),
@@ -291,7 +274,7 @@ impl Words<'_> {
                         return Some(Clause::State(node, self.state(node, Fault::Cut(*from))));
                     }
                     (MessageObstacle::Lost(Loss::Cut) | MessageObstacle::Cut, _)
-                        if self.is_one_way(*from, *to) =>
+                        if self.account.is_one_way(*from, *to) =>
                     {
                         format!("a one-way link blocked {message}")
                     }
@@ -367,7 +350,7 @@ impl Words<'_> {
                 };
                 format!("{letter} = {needed} was also needed on {}{lacking}", self.ring(short))
             }
-            Claim::Rejected { why: why @ Refusal::BadContext(_), .. } => self.refusal(*why),
+            Claim::Rejected { why: why @ Refusal::BadContext(_), .. } => refusal(why),
             Claim::TooFewReplicas { count, .. } => match self.account.started.strictness {
                 Strictness::Local => format!("the zone had only {count} of the replicas"),
                 _ => format!("the ring had only {}", english::counted(*count, "replica")),
