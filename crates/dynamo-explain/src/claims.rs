@@ -1,6 +1,7 @@
 //! The wording of claims: a sentence for "Why?", and a clause for captions and the result card.
 //! Both are in the past tense, because they stay on the page while the run goes on.
 
+mod fragment;
 mod opening;
 mod route;
 mod sentences;
@@ -15,8 +16,10 @@ use dynamo_core::message::MessageKind;
 use dynamo_core::{Change, Endpoint, NodeId, Strictness};
 use dynamo_sim::trace::{Access, Loss};
 use dynamo_sim::{View, english};
+use itertools::Itertools;
 
 use crate::phrases::refusal;
+pub use fragment::Fragment;
 
 /// More nodes than this are counted instead of named.
 const MOST_NAMED: usize = 5;
@@ -33,7 +36,7 @@ pub struct Words<'a> {
 enum Clause {
     /// A node and its state, which other nodes may share: `n2 was down`, `n2 and n3 were down`.
     State(NodeId, &'static str),
-    Text(String),
+    Text(Fragment),
 }
 
 /// A caption describes a fault that lasts, and a result one that its request ran into.
@@ -117,24 +120,26 @@ impl<'a> Words<'a> {
     }
 
     /// Why a request failed, as part of a sentence with at most so many causes.
-    pub fn summary(self, failure: &Failure, most: usize) -> Option<String> {
-        let mut text = self.clauses(&failure.causes, most)?;
-        if let Claim::Stored { nodes } = &failure.decisive.last()?.claim {
-            text += &format!(", but {} stored it", self.nodes(nodes));
-        }
-        Some(text)
+    pub fn summary(self, failure: &Failure, most: usize) -> Option<Fragment> {
+        let causes = self.clauses(&failure.causes, most)?;
+        Some(match &failure.decisive.last()?.claim {
+            Claim::Stored { nodes } => {
+                causes.and(&format!(", but {} stored it", self.nodes(nodes)))
+            }
+            _ => causes,
+        })
     }
 
     /// The faults among some causes, as the first sentence of an explanation, without its full stop.
     pub fn lead(self, causes: &[Statement]) -> Option<String> {
         let mut faults = causes.to_vec();
         faults.retain(|cause| matches!(cause.claim, Claim::Faulty { .. }));
-        self.clauses(&faults, usize::MAX)
+        Some(self.clauses(&faults, usize::MAX)?.to_string())
     }
 
     /// Some claims as part of a sentence.
     pub fn claims(self, claims: &[&Claim]) -> String {
-        self.grouped(claims.iter().filter_map(|claim| self.short(claim))).join("; ")
+        self.grouped(claims.iter().filter_map(|claim| self.short(claim))).iter().join("; ")
     }
 
     /// Why a put has left no hint, as a sentence.
@@ -153,13 +158,13 @@ impl<'a> Words<'a> {
     }
 
     /// At most so many clauses. Nodes in the same state share one.
-    fn clauses(self, statements: &[Statement], most: usize) -> Option<String> {
+    fn clauses(self, statements: &[Statement], most: usize) -> Option<Fragment> {
         let mut parts = self.grouped(statements.iter().filter_map(|it| self.short(&it.claim)));
         parts.truncate(most);
-        Some(parts.join("; ")).filter(|text| !text.is_empty())
+        parts.into_iter().reduce(|all, part| all.and(&format!("; {part}")))
     }
 
-    fn grouped(self, clauses: impl Iterator<Item = Clause>) -> Vec<String> {
+    fn grouped(self, clauses: impl Iterator<Item = Clause>) -> Vec<Fragment> {
         let mut parts: Vec<(Vec<NodeId>, Clause)> = Vec::new();
         for clause in clauses {
             let same = parts.iter_mut().find(|(_, other)| match (other, &clause) {
@@ -191,28 +196,30 @@ impl<'a> Words<'a> {
         }
     }
 
-    fn join(self, nodes: &[NodeId], clause: Clause) -> String {
+    fn join(self, nodes: &[NodeId], clause: Clause) -> Fragment {
         let [is, are] = match self.tense {
             Tense::Past => ["was", "were"],
             Tense::Present => ["is", "are"],
         };
         match clause {
             Clause::State(_, state) if nodes.len() > 1 => {
-                format!("{} {are} {state}", self.nodes(nodes))
+                Fragment::named(format!("{} {are} {state}", self.nodes(nodes)))
             }
-            Clause::State(node, state) => format!("{} {is} {state}", self.name(node)),
+            Clause::State(node, state) => {
+                Fragment::named(format!("{} {is} {state}", self.name(node)))
+            }
             Clause::Text(text) => text,
         }
     }
 
     /// A cause as part of a sentence.
-    pub fn clause(self, claim: &Claim) -> Option<String> {
+    pub fn clause(self, claim: &Claim) -> Option<Fragment> {
         Some(self.join(&[], self.short(claim)?))
     }
 
     /// Why a request did without a node.
     pub fn detour(self, detour: &Detour) -> Option<String> {
-        let clause = self.clause(&detour.reason.claim)?;
+        let clause = self.clause(&detour.reason.claim)?.capitalized();
         let attempt = self.account.success();
         let is_silent = attempt.zip(detour.fallback).is_some_and(|(attempt, fallback)| {
             attempt.contact(fallback).is_some_and(|asked| asked.has_timed_out && asked.is_silent())
@@ -224,14 +231,7 @@ impl<'a> Words<'a> {
             }
             None => format!("{clause}, so it could not store the {}.", self.verb()),
         };
-        Some(Self::capitalized(text))
-    }
-
-    /// A clause as the beginning of a sentence. The name of a node keeps its case.
-    pub fn capitalized(text: String) -> String {
-        let ordinary_starts = ["the ", "a one-way ", "every ", "only "];
-        let is_ordinary = ordinary_starts.iter().any(|start| text.starts_with(start));
-        if is_ordinary { english::capitalized(&text) } else { text }
+        Some(text)
     }
 
     fn short(self, claim: &Claim) -> Option<Clause> {
@@ -240,12 +240,12 @@ impl<'a> Words<'a> {
             Claim::Faulty { node, why } => {
                 return Some(Clause::State(*node, self.state(*node, *why)));
             }
-            Claim::AllReplicas => "every node is already a replica".into(),
+            Claim::AllReplicas => Fragment::plain("every node is already a replica"),
             Claim::HintWindow { unused, .. } => {
-                format!("max-hint-window ruled out {}", self.nodes(unused))
+                Fragment::named(format!("max-hint-window ruled out {}", self.nodes(unused)))
             }
             Claim::NoHint { nodes, .. } => {
-                format!("no fallback stored a hint for {}", self.nodes(nodes))
+                Fragment::plain(format!("no fallback stored a hint for {}", self.nodes(nodes)))
             }
             Claim::Undelivered { kind, from, to, why } => {
                 use MessageKind::{DurableWrite, Read, Write};
@@ -254,8 +254,8 @@ impl<'a> Words<'a> {
                 let is_to_replica = matches!(kind, Read | Write | DurableWrite);
                 let is_outbound = is_outbound(*kind);
                 let message = match is_outbound {
-                    true => format!("the {what} to {receiver}"),
-                    false => format!("{sender}’s {what}"),
+                    true => Fragment::plain(format!("the {what} to {receiver}")),
+                    false => Fragment::named(format!("{sender}’s {what}")),
                 };
                 match (why, *to) {
                     (
@@ -276,48 +276,52 @@ impl<'a> Words<'a> {
                     (MessageObstacle::Lost(Loss::Cut) | MessageObstacle::Cut, _)
                         if self.account.is_one_way(*from, *to) =>
                     {
-                        format!("a one-way link blocked {message}")
+                        Fragment::plain(format!("a one-way link blocked {message}"))
                     }
                     (MessageObstacle::Lost(Loss::Cut) | MessageObstacle::Cut, _) => {
-                        format!("the partition blocked {message}")
+                        Fragment::plain(format!("the partition blocked {message}"))
                     }
-                    (MessageObstacle::Lost(Loss::Corrupt), _) => format!("{message} was corrupted"),
+                    (MessageObstacle::Lost(Loss::Corrupt), _) => message.and(" was corrupted"),
                     (MessageObstacle::Lost(_) | MessageObstacle::Down, _) => {
-                        format!("{message} was lost")
+                        message.and(" was lost")
                     }
                     (
                         MessageObstacle::Held | MessageObstacle::Stalled | MessageObstacle::Paused,
                         _,
-                    ) => {
-                        format!("{message} was held")
-                    }
+                    ) => message.and(" was held"),
                     (MessageObstacle::Fetching { awaited, change }, _) => {
-                        self.fetching(&receiver, awaited, change.as_ref())
+                        Fragment::named(self.fetching(&receiver, awaited, change.as_ref()))
                     }
                     (MessageObstacle::Fenced(node), _) => {
                         return Some(Clause::State(*node, "fenced"));
                     }
                     (MessageObstacle::Late { slow: Some(node) }, _) => {
                         match (is_outbound, *from == (*node).into()) {
-                            (true, true) => format!("{sender} was slow to reach {receiver}"),
-                            (false, false) => format!("{receiver} was slow to hear from {sender}"),
+                            (true, true) => {
+                                Fragment::named(format!("{sender} was slow to reach {receiver}"))
+                            }
+                            (false, false) => Fragment::named(format!(
+                                "{receiver} was slow to hear from {sender}"
+                            )),
                             _ => return Some(Clause::State(*node, self.state(*node, Fault::Slow))),
                         }
                     }
-                    (MessageObstacle::Late { slow: None }, _) => format!("{message} was late"),
+                    (MessageObstacle::Late { slow: None }, _) => message.and(" was late"),
                 }
             }
-            Claim::Altered { kind, to, .. } => {
-                format!("the {} to {} arrived corrupted", self.message(*kind), self.name(*to))
-            }
+            Claim::Altered { kind, to, .. } => Fragment::plain(format!(
+                "the {} to {} arrived corrupted",
+                self.message(*kind),
+                self.name(*to)
+            )),
             Claim::Halted { node, why } => match (why, self.name(*node)) {
-                (Halt::Crashed, name) => format!("{name} crashed"),
+                (Halt::Crashed, name) => Fragment::named(format!("{name} crashed")),
                 (Halt::Paused, _) => return Some(Clause::State(*node, "paused")),
                 (Halt::DiskBusy, _) => {
                     return Some(Clause::State(*node, "still busy with the disk"));
                 }
-                (Halt::DiskFull, name) => format!("{name}’s disk was full"),
-                (Halt::Declined, name) => format!("{name} did not own the key"),
+                (Halt::DiskFull, name) => Fragment::named(format!("{name}’s disk was full")),
+                (Halt::Declined, name) => Fragment::named(format!("{name} did not own the key")),
                 (Halt::Fenced, _) => return Some(Clause::State(*node, "fenced")),
             },
             Claim::Uncounted { node, why } => {
@@ -337,9 +341,10 @@ impl<'a> Words<'a> {
                 };
                 return Some(Clause::State(*node, state));
             }
-            Claim::WrongDetector { by } => {
-                format!("{}’s failure detector was wrong on purpose", self.name(*by))
-            }
+            Claim::WrongDetector { by } => Fragment::named(format!(
+                "{}’s failure detector was wrong on purpose",
+                self.name(*by)
+            )),
             Claim::Rings { rings, .. } => {
                 let short = rings.iter().find(|ring| !ring.is_met)?;
                 // The rings explain nothing if none had its quorum.
@@ -348,18 +353,30 @@ impl<'a> Words<'a> {
                     [] => String::new(),
                     nodes => format!(", where {} did not count", self.nodes(nodes)),
                 };
-                format!("{letter} = {needed} was also needed on {}{lacking}", self.ring(short))
+                Fragment::named(format!(
+                    "{letter} = {needed} was also needed on {}{lacking}",
+                    self.ring(short)
+                ))
             }
-            Claim::Rejected { why: why @ Refusal::BadContext(_), .. } => refusal(why),
+            Claim::Rejected { why: why @ Refusal::BadContext(_), .. } => {
+                Fragment::plain(refusal(why))
+            }
             Claim::TooFewReplicas { count, .. } => match self.account.started.strictness {
-                Strictness::Local => format!("the zone had only {count} of the replicas"),
-                _ => format!("the ring had only {}", english::counted(*count, "replica")),
+                Strictness::Local => {
+                    Fragment::plain(format!("the zone had only {count} of the replicas"))
+                }
+                _ => Fragment::plain(format!(
+                    "the ring had only {}",
+                    english::counted(*count, "replica")
+                )),
             },
-            Claim::Waiting { by, nodes } => {
-                format!("{} was still waiting for {}", self.name(*by), self.nodes(nodes))
-            }
-            Claim::NoRing => "the client library had no ring yet".into(),
-            Claim::AllDown => "every node was down".into(),
+            Claim::Waiting { by, nodes } => Fragment::named(format!(
+                "{} was still waiting for {}",
+                self.name(*by),
+                self.nodes(nodes)
+            )),
+            Claim::NoRing => Fragment::plain("the client library had no ring yet"),
+            Claim::AllDown => Fragment::plain("every node was down"),
             Claim::Balanced(_)
             | Claim::Forwarded { .. }
             | Claim::Retried { .. }

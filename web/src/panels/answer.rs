@@ -290,9 +290,7 @@ fn reason(shown: &Shown, account: &Account, failure: Option<&Failure>) -> Option
     if let Some(failure) = failure {
         // The result itself says what is wrong with a context.
         let is_said = matches!(account.ended, Some((_, Ended::Failed(Refusal::BadContext(_)))));
-        return Some(
-            Words::capitalized(words.summary(failure, MOST_CAUSES).filter(|_| !is_said)?) + ".",
-        );
+        return Some(words.summary(failure, MOST_CAUSES).filter(|_| !is_said)?.capitalized() + ".");
     }
     if let Some(unhinted) = account.unhinted(run.trace(), view).filter(|unhinted| unhinted.is_final)
     {

@@ -3,7 +3,7 @@
 
 use dynamo_analysis::account::Account;
 use dynamo_core::{Endpoint, Fact, RequestId, Versions};
-use dynamo_explain::claims::Words;
+use dynamo_explain::claims::{Fragment, Words};
 use dynamo_explain::phrases::ended_after;
 use dynamo_explain::steps::noted;
 use dynamo_session::shown::Shown;
@@ -107,7 +107,7 @@ pub fn judge_reasons(shown: &Shown, facts: &Facts<'_>, verdicts: &mut Verdicts) 
             };
             let plain = [hint, format!("{node} {lead}, ")];
             let is_true =
-                reasons.map(Words::capitalized).chain(plain).any(|it| text.starts_with(&it));
+                reasons.map(Fragment::capitalized).chain(plain).any(|it| text.starts_with(&it));
             verdicts.judge("caption: fallback", text, is_true);
         }
         _ => {}

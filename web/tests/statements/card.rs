@@ -52,8 +52,7 @@ pub fn judge(shown: &Shown, facts: &Facts<'_>, verdicts: &mut Verdicts) {
         let account = Account::of(facts.trace, facts.view, id).expect("an account");
         let (words, failure) =
             (Words::of(&account, facts.view), account.failure(facts.trace, facts.view));
-        let cause =
-            failure.and_then(|it| words.summary(&it, 3)).map(|it| Words::capitalized(it) + ".");
+        let cause = failure.and_then(|it| words.summary(&it, 3)).map(|it| it.capitalized() + ".");
         if let Some(cause) = &cause {
             verdicts.judge("card: cause", &text, text.contains(&cause[1..]));
         }

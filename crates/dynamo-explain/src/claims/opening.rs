@@ -5,7 +5,7 @@ use dynamo_core::{Change, Endpoint, Strictness};
 use dynamo_sim::script::FaultKind;
 use dynamo_sim::trace::Trace;
 
-use super::{Clause, Words};
+use super::{Clause, Fragment, Words};
 
 impl Words<'_> {
     /// Causes and a rule as one sentence, without its full stop. `None` without a cause.
@@ -14,23 +14,32 @@ impl Words<'_> {
         if clauses.is_empty() {
             return None;
         }
-        clauses.extend(rule);
+        clauses.extend(rule.map(Fragment::plain));
         Some(Self::enumeration(clauses))
     }
 
     /// Clauses as one sentence, without its full stop.
-    pub fn enumeration(mut clauses: Vec<String>) -> String {
-        if let [_, .., last] = &mut clauses[..] {
-            last.insert_str(0, "and ");
+    pub fn enumeration(clauses: Vec<Fragment>) -> String {
+        let count = clauses.len();
+        let mut text = String::new();
+        for (index, clause) in clauses.into_iter().enumerate() {
+            text += &match index {
+                0 => clause.capitalized(),
+                _ if index + 1 == count => format!(", and {clause}"),
+                _ => format!(", {clause}"),
+            };
         }
-        Self::capitalized(clauses.join(", "))
+        text
     }
 
     fn cause(self, cause: &Cause, all: &[Cause]) -> Option<Clause> {
         let has = |node, why| all.iter().any(|it| it.claim == Claim::Faulty { node, why });
         let coordinator = self.account.decisive().map(|attempt| attempt.coordinator);
         let of_coordinator = |node, predicate: &str| {
-            Clause::Text(format!("the coordinator {} {predicate}", self.name(node)))
+            Clause::Text(Fragment::plain(format!(
+                "the coordinator {} {predicate}",
+                self.name(node)
+            )))
         };
         Some(match (&cause.claim, cause.origin) {
             (&Claim::Halted { node, why: Halt::Crashed }, _)

@@ -8,7 +8,8 @@ use super::{Tense, Words};
 impl Words<'_> {
     /// Faults that still last, as part of a caption.
     pub fn present(self, faults: &[Statement]) -> Option<String> {
-        Words { tense: Tense::Present, ..self }.clauses(faults, usize::MAX)
+        let words = Words { tense: Tense::Present, ..self };
+        Some(words.clauses(faults, usize::MAX)?.to_string())
     }
 
     /// The caption of a forward, given the fault that the one before it ran into.

@@ -12,7 +12,7 @@ use super::narrator::{MOST_READ, Narrator};
 use super::subject::{StepKind, StepSubject};
 use super::timeline::{At, Timeline};
 use super::writes::Fate;
-use crate::claims::Words;
+use crate::claims::{Fragment, Words};
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Handoff {
@@ -212,7 +212,7 @@ fn reason(it: &Narrator<'_>, node: NodeId) -> Option<String> {
     if claim.is_obvious() && !is_released(&claim, view) {
         return None;
     }
-    Words::of(&account, view).clause(&claim).map(Words::capitalized)
+    Words::of(&account, view).clause(&claim).map(Fragment::capitalized)
 }
 
 /// Whether a claim is about a hold that the picture no longer shows.

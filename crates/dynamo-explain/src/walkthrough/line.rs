@@ -156,7 +156,7 @@ impl Writer<'_> {
         let words = Words::of(self.account, self.view);
         // The clause for a response that did not count leaves out the rule.
         match words.clause(claim).filter(|_| !matches!(claim, Claim::Uncounted { .. })) {
-            Some(clause) => Words::capitalized(clause),
+            Some(clause) => clause.capitalized(),
             None => words.sentence(claim),
         }
     }

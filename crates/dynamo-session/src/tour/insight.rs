@@ -140,7 +140,7 @@ impl Scene<'_> {
         let failure = account.failure(self.run.get().trace(), self.view);
         let summary = Words::of(&account, self.view)
             .summary(&failure.filter(|it| is_wanted(&it.decisive))?, 2)?;
-        Some(Words::capitalized(summary) + ".")
+        Some(summary.capitalized() + ".")
     }
 
     /// Nodes as part of a sentence.

@@ -8,7 +8,7 @@ use dynamo_sim::script::FaultKind;
 use dynamo_sim::trace::{EventId, Trace};
 use dynamo_sim::{TraceEvent, View};
 
-use crate::claims::Words;
+use crate::claims::{Fragment, Words};
 use crate::phrases::{CauseWords, FaultWords, Names};
 use crate::steps::narrator::nodes;
 
@@ -131,9 +131,9 @@ impl Wording<'_> {
             Clause::Predicate(one, several) => {
                 struck.sort_unstable();
                 let predicate = if struck.len() == 1 { one } else { several };
-                format!("{} {predicate}", nodes(Names::of(self.view), &struck))
+                Fragment::named(format!("{} {predicate}", nodes(Names::of(self.view), &struck)))
             }
-            Clause::Text(text) => text,
+            Clause::Text(text) => Fragment::plain(text),
         });
         Words::enumeration(clauses.collect())
     }

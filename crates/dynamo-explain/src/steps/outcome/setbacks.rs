@@ -30,8 +30,9 @@ pub(super) fn failure(
         _ => None,
     });
     let are_faults = faults.next().is_some_and(|first| faults.any(|other| other != first));
-    let both = words.summary(&failure, 2).filter(|text| are_faults || text.len() <= LONGEST_CAUSES);
-    let cause = both.or_else(|| words.summary(&failure, 1))?;
+    let summary = |most| words.summary(&failure, most).map(|causes| causes.to_string());
+    let both = summary(2).filter(|text| are_faults || text.len() <= LONGEST_CAUSES);
+    let cause = both.or_else(|| summary(1))?;
     let is_obvious =
         failure.decisive.iter().all(|it| it.claim.is_obvious() || !it.claim.is_cause());
     let is_lost = failure.decisive.iter().any(|it| matches!(it.claim, Claim::Undelivered { .. }));

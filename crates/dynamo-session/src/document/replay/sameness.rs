@@ -18,7 +18,7 @@ impl Replayed {
 
         if let Some(failure) = last.failure(run.trace(), view) {
             let cause = Words::of(last, view).summary(&failure, usize::MAX)?;
-            return Some(Words::capitalized(format!("{cause} in the replay too.")));
+            return Some(format!("{} in the replay too.", cause.capitalized()));
         }
         let premise = &self.premise;
         let changes_only = |setting, other| premise.changes(setting) && !premise.changes(other);
