@@ -8,7 +8,7 @@ use dynamo_sim::script::{MAX_TEXT_BYTES, check_encoding, misreading};
 
 use crate::course::outdated;
 use crate::course::study::Study;
-use crate::session::{Action, Navigate, Session};
+use crate::session::{Action, Author, Navigate, Session};
 use crate::storage::workspace::{Workspace, file};
 use crate::trace::problems;
 
@@ -104,7 +104,7 @@ pub fn opened(
         Some(text) => workspace.open_file(session, text, show),
         None => session.reduce(show),
     };
-    let next = next.with_author_warned();
+    let next = next.reduce(Author::ShowWarnings);
     // Only the text has words such as `quorum`. The open run has their numbers.
     Ok(match misreading_in(editable.unwrap_or(text)) {
         Some(error) => next.reduce(Action::Fail(problems::misread(&error))),

@@ -8,7 +8,7 @@ use dynamo_sim::script::{OperationCommand, OperationKind};
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{Command, ParseError, Script, TraceEvent};
 
-use crate::session::{Session, UserInput};
+use crate::session::{Hosting, Session, UserInput};
 
 /// The state in which a line of a script plays, as after a click.
 ///
@@ -63,7 +63,7 @@ fn give(
     let mut next = session.clone();
     for command in commands.map_err(|error| explain(&error, line))? {
         let input = input(next.document.run.get().script(), command);
-        next = next.with_input(input)?;
+        next = next.try_reduce(Hosting::Input(input))?;
     }
     Ok(next)
 }

@@ -10,10 +10,11 @@ mod authoring;
 mod branches;
 mod commands;
 mod edit;
-mod figure;
 mod history;
+mod hosting;
 mod input;
 mod interruption;
+mod jump;
 pub(crate) mod layers;
 mod lecture;
 mod lesson;
@@ -32,11 +33,13 @@ mod recovery;
 mod rehearsal;
 mod replay;
 mod select;
+mod stored;
 mod tour;
 mod turns;
 mod why;
 mod withholding;
 
+use std::ops::Deref;
 use std::rc::Rc;
 
 use dynamo_sim::trace::EventId;
@@ -54,9 +57,13 @@ use crate::tour::prediction::Guess;
 use crate::trace::problems;
 pub use action::Action;
 use action::Interrupts;
+pub use authoring::Author;
 pub use branches::Branching;
+pub use hosting::Hosting;
 pub use input::UserInput;
-pub(crate) use layers::{Layer, Layers};
+pub use jump::Jump;
+pub use layers::Layer;
+pub(crate) use layers::Layers;
 pub use merge::Merge;
 pub use offers::Offers;
 pub use open::Navigate;
@@ -66,6 +73,7 @@ pub use presentation::{Interruption, Origin, Presenting};
 pub use replay::Replaying;
 pub(crate) use replay::VALUES_STAY;
 pub use select::Select;
+pub use stored::Stored;
 pub use tour::Touring;
 pub(crate) use turns::Rest;
 pub use why::Explain;
@@ -73,25 +81,41 @@ pub use why::Explain;
 /// The state of the page. Successive states share the parts that an action leaves unchanged.
 ///
 /// A snapshot, as for Undo or a lecture, has the document, the player's position and the selection.
+///
+/// Other modules can only read it, so every change is an [`Action`].
 #[derive(Clone, Debug, PartialEq)]
 pub struct Session {
+    parts: Parts,
     user: User,
-    /// They survive every action too, and the workspace stores them.
-    pub(crate) reminders: Reminders,
     trail: Trail,
-    /// What is being presented.
-    pub presentation: Presentation,
     /// The document that is under "Add steps".
     adding_to: Option<Handle>,
+    pending: Pending,
+}
+
+/// The parts of a session that it lends for reading.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Parts {
+    /// They survive every action, and the workspace stores them.
+    pub(crate) reminders: Reminders,
+    /// What is being presented.
+    pub presentation: Presentation,
     /// What is open.
     pub document: Rc<Document>,
     /// The simulation time that is shown.
     pub player: Player,
     /// What the user is looking at.
     pub selection: Rc<Selection>,
-    pending: Pending,
     /// The last notice.
     pub notice: Option<Notice>,
+}
+
+impl Deref for Session {
+    type Target = Parts;
+
+    fn deref(&self) -> &Parts {
+        &self.parts
+    }
 }
 
 /// What survives every action.
@@ -150,48 +174,68 @@ pub struct Notice {
 }
 
 impl Session {
-    /// The state after an action.
+    /// The state after an action. If that is refused, a notice says why.
     pub fn reduce(&self, action: impl Into<Action>) -> Session {
-        self.after(action.into())
+        let (next, _) = self.after(action.into());
+        next
     }
 
-    fn after(&self, action: Action) -> Session {
-        let is_on_slide = self.is_lecture() && !matches!(action, Action::Presenting(_));
-        let again = is_on_slide.then(|| action.clone());
+    /// The same for a caller that reports a refusal itself, such as a form.
+    ///
+    /// # Errors
+    ///
+    /// Why the action is refused.
+    pub fn try_reduce(&self, action: impl Into<Action>) -> Result<Session, String> {
+        let (next, outcome) = self.after(action.into());
+        outcome.map(|()| next)
+    }
+
+    /// The reducer: the next state, and whether the action has applied.
+    fn after(&self, mut action: Action) -> (Session, Result<(), String>) {
+        let may_leave_slide = self.is_lecture() && action.may_leave_slide();
+        let again = may_leave_slide.then(|| action.clone());
+        let keeps_layers = action.keeps_layers();
+
         let mut next = self.interrupted(action.interrupts());
-        let action = next.in_replay(action);
-        next.attempt(|next| next.apply(action));
-        match again {
-            // The lesson is put aside as its reader has left it, without the presented solution.
-            Some(action) if next.has_left_lecture(self) => {
-                self.changed(Session::end_lecture).after(action)
-            }
-            _ => next.finish(self),
+        if action.is_control() {
+            action = next.in_replay(action);
         }
-    }
+        let outcome = next.try_attempt(|next| next.apply(action));
 
-    /// The state after a change that is no action.
-    fn changed(&self, change: impl FnOnce(&mut Session)) -> Session {
-        let mut next = self.interrupted(Interrupts::Playback);
-        change(&mut next);
-        next.finish(self)
+        if let Some(action) = again
+            && next.has_left_lecture(self)
+        {
+            // The lesson is put aside as its reader has left it, without the presented solution.
+            let mut ended = self.interrupted(Interrupts::Playback);
+            ended.end_lecture();
+            return ended.finish(self).after(action);
+        }
+        next = next.finish(self);
+        if keeps_layers {
+            next = next.with_layers_of(self);
+        }
+        (next, outcome)
     }
 
     /// Every change begins with this copy.
     fn interrupted(&self, interrupts: Interrupts) -> Session {
         let mut next = self.clone();
+        next.interrupt(interrupts);
+        next
+    }
+
+    fn interrupt(&mut self, interrupts: Interrupts) {
         if interrupts >= Interrupts::Search {
-            next.player.set_search(None);
+            self.parts.player.set_search(None);
         }
         if interrupts == Interrupts::Playback {
-            next.interrupt_playback();
+            self.interrupt_playback();
         }
-        next
     }
 
     /// Ends what accompanies the playing action, before the playhead or the run changes.
     fn interrupt_playback(&mut self) {
-        self.player.catch_up();
+        self.parts.player.catch_up();
         self.pending.poster = None;
         (self.pending.rest, self.pending.asked, self.pending.has_advice) = (None, None, false);
     }
@@ -240,11 +284,21 @@ impl Session {
 
     /// Applies a change completely, or reports why it fails and changes nothing.
     fn attempt(&mut self, change: impl FnOnce(&mut Session) -> Result<(), String>) {
+        _ = self.try_attempt(change);
+    }
+
+    /// The same, and returns that reason too.
+    fn try_attempt(
+        &mut self,
+        change: impl FnOnce(&mut Session) -> Result<(), String>,
+    ) -> Result<(), String> {
         let before = self.clone();
-        if let Err(why) = change(self) {
+        let outcome = change(self);
+        if let Err(why) = &outcome {
             *self = before;
-            self.say(why, true);
+            self.say(why.clone(), true);
         }
+        outcome
     }
 
     /// The chosen speed.
@@ -316,16 +370,16 @@ impl Session {
     }
 
     fn document_mut(&mut self) -> &mut Document {
-        Rc::make_mut(&mut self.document)
+        Rc::make_mut(&mut self.parts.document)
     }
 
     fn selection_mut(&mut self) -> &mut Selection {
-        Rc::make_mut(&mut self.selection)
+        Rc::make_mut(&mut self.parts.selection)
     }
 
-    pub(super) fn say(&mut self, text: String, is_error: bool) {
+    fn say(&mut self, text: String, is_error: bool) {
         self.user.notices += 1;
-        self.notice = Some(Notice {
+        self.parts.notice = Some(Notice {
             number: self.user.notices,
             is_error,
             is_brief: false,
@@ -336,6 +390,7 @@ impl Session {
 
     fn say_briefly(&mut self, text: String) {
         self.say(text, false);
-        self.notice = self.notice.take().map(|notice| Notice { is_brief: true, ..notice });
+        self.parts.notice =
+            self.parts.notice.take().map(|notice| Notice { is_brief: true, ..notice });
     }
 }

@@ -7,7 +7,7 @@ use dynamo_explain::steps::noted;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::commands::proposal;
 use dynamo_session::course::study::{Reader, Study};
-use dynamo_session::session::{Action, Navigate, Playback, Session, Touring};
+use dynamo_session::session::{Action, Navigate, Playback, Session, Stored, Touring};
 use dynamo_session::tour::chapter::Chapter;
 use dynamo_session::tour::examples::RUNS;
 use dynamo_sim::{Moment, Run, Script, Setup};
@@ -85,7 +85,9 @@ fn a_stored_run_is_resumed_at_the_result_of_its_last_action() {
     let put = Action::in_turn("c1 put name Alice".parse::<dynamo_sim::Command>().expect("a put"));
     let stored = Session::default().reduce(put.clone()).autosave().to_string();
     let [lesson, ..] = detours();
-    let page = Session::default().begun_by(lesson).with_own(stored.parse().expect("a run"));
+    let page = Session::default()
+        .begun_by(lesson)
+        .reduce(Stored::OwnRun(Box::new(stored.parse().expect("a run"))));
     assert_eq!(state(&page.reduce(Navigate::FreePlay)), state(&after(&Session::default(), put)));
 }
 

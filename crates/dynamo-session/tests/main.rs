@@ -7,6 +7,7 @@ mod clicks;
 mod comparing;
 mod course;
 mod driver;
+mod edits;
 mod exports;
 mod figure;
 mod figures;

@@ -5,7 +5,7 @@ use dynamo_core::{Key, NodeId};
 use dynamo_explain::steps::{Caption, Cue};
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::document::player::Speed;
-use dynamo_session::session::{Action, Clock, Navigate, Playback, Session};
+use dynamo_session::session::{Action, Clock, Navigate, Playback, Session, Stored};
 use dynamo_session::shown::ring_data::RingData;
 use dynamo_session::tour::examples::RUNS;
 use dynamo_session::trace::order::Way;
@@ -30,7 +30,8 @@ fn caption(session: &Session) -> String {
 
 /// The same run for somebody who has read no caption yet.
 fn newcomer(session: &Session) -> Session {
-    Session::default().with_stored(session.saved(), session.is_own())
+    Session::default()
+        .reduce(Stored::Open { saved: Box::new(session.saved()), is_own: session.is_own() })
 }
 
 fn start(session: &Session, line: &str) -> Session {

@@ -5,7 +5,7 @@ use dynamo_lessons::Lesson;
 use dynamo_session::course::outdated;
 use dynamo_session::course::study::Reader;
 use dynamo_session::files::opening;
-use dynamo_session::session::{Action, Session};
+use dynamo_session::session::{Action, Author, Session};
 
 use super::driver::{after, asked, caption, submitted};
 
@@ -35,7 +35,7 @@ fn finish(mut session: Session) -> Session {
 
 #[track_caller]
 fn assert_tells_author(session: Session, steps: &str) {
-    let notice = session.with_author_warned().notice.expect("a notice");
+    let notice = session.reduce(Author::ShowWarnings).notice.clone().expect("a notice");
     assert!(
         notice.text.starts_with(steps) && notice.text.contains("a new link"),
         "{}",

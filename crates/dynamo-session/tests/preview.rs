@@ -6,7 +6,7 @@ use dynamo_session::course::progress::lessons;
 use dynamo_session::course::study::{Reader, Study};
 use dynamo_session::course::task::GradedTask;
 use dynamo_session::files::opening;
-use dynamo_session::session::{Action, Playback, Presenting, Session};
+use dynamo_session::session::{Action, Navigate, Playback, Presenting, Session};
 use dynamo_session::trace::order::Way;
 use dynamo_sim::{Moment, Time};
 use dynamo_testkit::released::sample;
@@ -41,7 +41,7 @@ fn quoted(session: &Session) -> String {
 fn every_lesson_plays_as_usual_up_to_its_first_exercise() {
     for entry in lessons() {
         let whole = followed(&format!("#lesson={}", entry.name));
-        let preview = whole.previewed();
+        let preview = whole.reduce(Navigate::Preview);
         let first = study(&whole).tasks[0].step_index();
         for step in 0..first {
             let [whole, preview] = [&whole, &preview].map(|session| {
@@ -62,7 +62,7 @@ fn nothing_leads_past_the_exercise_or_to_its_solution() {
     let whole = from_file(&sample("b9b7628e/lessons/stale-read.md").text);
     let exercise = study(&whole).tasks[0].step_index();
     // The address names the last step, which has the solution in its script.
-    let preview = turned_to_end(&whole).previewed();
+    let preview = turned_to_end(&whole).reduce(Navigate::Preview);
     let ways = [
         Action::Undo,
         Action::Read(Reader::Continues),
@@ -89,7 +89,7 @@ fn nothing_leads_past_the_exercise_or_to_its_solution() {
 
 #[test]
 fn the_exercise_has_no_goal_tip_or_verdict() {
-    let preview = followed("#lesson=the-hint-that-comes-home&step=5").previewed();
+    let preview = followed("#lesson=the-hint-that-comes-home&step=5").reduce(Navigate::Preview);
     let step = &study(&preview).lesson.steps[4];
     assert!(step.act == Act::Read && step.hints.is_empty() && step.after.is_empty());
     let solution = ["crash n3", "crash n4", "c1 put basket tea via n1"];
@@ -104,7 +104,7 @@ fn questions_and_problems_take_no_answer() {
     for (whole, task) in
         [(from_file(quiz), GradedTask::of_question(0)), (followed("#practice=clocks:2&seed=7"), 1)]
     {
-        let end = turned_to_end(&whole.previewed());
+        let end = turned_to_end(&whole.reduce(Navigate::Preview));
         assert!(quoted(&end).contains("It takes no answers, because") && end.is_text_only());
         let answered = end.reduce(Action::Read(Reader::Answers(task, "a".into())));
         assert!(!answered.results(study(&answered)).has_work());
@@ -116,7 +116,7 @@ fn questions_and_problems_take_no_answer() {
 
 #[test]
 fn a_lesson_that_is_opened_later_is_a_preview_too_unless_nothing_is_graded() {
-    let preview = followed("#lesson=gossip").previewed();
+    let preview = followed("#lesson=gossip").reduce(Navigate::Preview);
     let again = preview.reduce(asked("#lesson=gossip&step=40").expect("a lesson"));
     assert!(study(&again).is_at_preview_end());
     let term = turned_to_end(&preview.reduce(asked("#term=hint").expect("a term")));

@@ -9,7 +9,7 @@ use dynamo_session::address::options::{Screen, with_options_and_layers};
 use dynamo_session::address::repair::Repaired;
 use dynamo_session::address::{self, fragment};
 use dynamo_session::selection::why;
-use dynamo_session::session::{Clock, Layer, Select, Session};
+use dynamo_session::session::{Clock, Layer, Select, Session, Stored};
 use dynamo_session::shown::replay::Comparison;
 use dynamo_session::shown::ring_data::RingData;
 
@@ -37,7 +37,10 @@ fn link(session: &Session) -> String {
 /// The page after a reload, as `web/src/adapters/reload.rs` restores it.
 fn reloaded(session: &Session) -> Session {
     let screen = Screen::parse(&Screen::of(session).to_string());
-    let resumed = Session::default().resumed(session.text().parse().expect("a file"), true);
+    let resumed = Session::default().reduce(Stored::Resume {
+        saved: Box::new(session.text().parse().expect("a file")),
+        is_own: true,
+    });
     let with_look = screen.restore_look(resumed);
     loaded(screen.show_layers(with_look))
 }

@@ -8,7 +8,7 @@ use dynamo_analysis::pick::Pick;
 use dynamo_core::{Duration, NodeId};
 use dynamo_session::course::study::Study;
 use dynamo_session::session::{
-    Action, Branching, Clock, Navigate, Playback, Select, Session, UserInput,
+    Action, Branching, Clock, Navigate, Playback, Select, Session, Stored, UserInput,
 };
 use dynamo_session::tour::examples;
 use dynamo_session::trace::order::Way;
@@ -307,13 +307,13 @@ fn a_run_that_is_taken_up_again_stands_where_it_was_left() {
         .reduce(at(500_000))
         .reduce(Action::Now(UserInput::Verbatim(Command::Crash(NodeId(2)))));
     let left = left.reduce(at(700_000));
-    let again = page().resumed(left.saved(), true);
+    let again = page().reduce(Stored::Resume { saved: Box::new(left.saved()), is_own: true });
     assert_eq!(again.saved(), left.saved());
     let undone = again.reduce(Action::Undo);
     assert_eq!(text(&undone), examples::RUNS[1].script(), "undo leads to what the address says");
 
     let looked = page().reduce(at(900_000));
-    let again = page().resumed(looked.saved(), true);
+    let again = page().reduce(Stored::Resume { saved: Box::new(looked.saved()), is_own: true });
     assert_eq!(again.playhead(), looked.playhead());
     assert!(!again.can_undo() && again.notice.is_none(), "nothing was done to it");
 }
@@ -430,7 +430,8 @@ fn a_load_plays_at_once_and_is_undone_to_the_same_run() {
 #[test]
 fn what_was_done_in_an_empty_cluster_is_not_undone_by_a_reload() {
     let left = played(Session::default().reduce(put("milk")));
-    let again = Session::default().resumed(left.saved(), true);
+    let again =
+        Session::default().reduce(Stored::Resume { saved: Box::new(left.saved()), is_own: true });
     assert_eq!(text(&again), text(&left));
     assert!(!again.can_undo(), "there is nothing before it");
 }

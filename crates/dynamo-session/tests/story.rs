@@ -383,6 +383,7 @@ fn both_clients_can_write_after_partition_or_it_says_why_not() {
     assert!(
         strict
             .notice
+            .clone()
             .expect("a reason")
             .text
             .starts_with("c2 cannot write: without a sloppy quorum")

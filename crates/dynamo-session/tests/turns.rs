@@ -7,7 +7,7 @@ use dynamo_core::{ClientId, NodeId, RequestId};
 use dynamo_session::document::player::Speed;
 use dynamo_session::host::{self, Reported};
 use dynamo_session::session::{
-    Action, Clock, Merge, Navigate, Playback, Select, Session, UserInput,
+    Action, Clock, Merge, Navigate, Playback, Select, Session, Stored, UserInput,
 };
 use dynamo_session::shown::watch::Watch;
 use dynamo_session::trace::order::Way;
@@ -168,7 +168,7 @@ fn while_clicks_wait_the_picture_takes_turns_too() {
     for impossible in [Action::Now(UserInput::Hold(message)), command("pause n3")] {
         let dropped = waiting.reduce(impossible);
         assert_eq!((script(&dropped), dropped.playhead()), (script(&waiting), waiting.playhead()));
-        assert!(dropped.notice.is_some_and(|notice| notice.is_error));
+        assert!(dropped.notice.clone().is_some_and(|notice| notice.is_error));
     }
 }
 
@@ -204,8 +204,8 @@ fn a_reload_a_link_and_pause_lose_no_waiting_click() {
         let paused = early.reduce(Playback::Toggle);
         assert!(!paused.player.is_playing() && !view(&paused).nodes[&N3].is_up());
         for session in [
-            new.with_stored(early.autosave(), true),
-            new.with_stored(early.saved(), true),
+            new.reduce(Stored::Open { saved: Box::new(early.autosave()), is_own: true }),
+            new.reduce(Stored::Open { saved: Box::new(early.saved()), is_own: true }),
             new.reduce(Navigate::OpenLink(Box::new(early.link()))),
             paused.at_result(),
             early.reduce(Navigate::Reset).reduce(Navigate::Revisit(early.handle())).at_result(),

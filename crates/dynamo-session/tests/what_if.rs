@@ -83,7 +83,10 @@ fn under_traffic_it_has_the_variants_and_compares_on_one_clock() {
     let compared = session.reduce(Replaying::Open(premise));
     assert!(compared.replay().is_none() && compared.document.comparison.is_some());
     assert_eq!(script(&compared), script(&session));
-    assert_says(&compared.notice.expect("a notice").text, "c9’s request has the same result");
+    assert_says(
+        &compared.notice.clone().expect("a notice").text,
+        "c9’s request has the same result",
+    );
 }
 
 #[test]
@@ -187,7 +190,7 @@ fn a_merge_reports_a_wrong_w() {
     let refused = merge("9");
     assert!(refused.selection.merging.is_none());
     assert_says(
-        &refused.notice.expect("an error").text,
+        &refused.notice.clone().expect("an error").text,
         "W must be a whole number from 1 to N = 3.",
     );
 }

@@ -29,7 +29,9 @@ use dynamo_session::course::outline::StepRole;
 use dynamo_session::course::study::Reader;
 use dynamo_session::document::activity::Activity;
 use dynamo_session::selection::tool::Tool;
-use dynamo_session::session::{Action, Branching, Navigate, Playback, Select, Session, Touring};
+use dynamo_session::session::{
+    Action, Author, Branching, Navigate, Playback, Select, Session, Touring,
+};
 use dynamo_session::storage::library::{DocumentStatus, Scope, Storage};
 use dynamo_session::storage::workspace::{Arrival, UNSTORED};
 use dynamo_session::tour::chapter::Chapter;
@@ -211,7 +213,9 @@ fn an_exercise_outlasts_its_step() {
     let moved = list.with_move(1, Way::Back).unwrap();
     let loose = LooseNote::all(&moved.document.run);
     assert_eq!(loose.iter().map(LooseNote::text).collect::<Vec<_>>(), ["Deliver it."]);
-    assert!(!moved.without_note(&loose[0]).text().contains("Deliver"));
+    assert!(
+        !moved.reduce(Author::DeleteNote(Box::new(loose[0].clone()))).text().contains("Deliver")
+    );
     let back = moved.with_move(0, Way::Forward).unwrap();
     assert_eq!(back.outline().items[4].question, list.outline().items[4].question);
     assert_eq!(LooseNote::all(&back.document.run), []);

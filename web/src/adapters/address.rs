@@ -6,7 +6,7 @@ use dynamo_session::address::{self, fragment, lesson};
 use dynamo_session::course::progress::Next;
 use dynamo_session::document::route::{Route, part};
 use dynamo_session::host::figure;
-use dynamo_session::session::{Action, Clock, Select, Session, Touring};
+use dynamo_session::session::{Action, Clock, Hosting, Select, Session, Touring};
 use dynamo_session::storage::workspace::Workspace;
 use dynamo_session::tour::chapter::{free_play, tour_cluster};
 use dynamo_sim::Setup;
@@ -71,7 +71,7 @@ pub(crate) fn embedded() -> Session {
     let mut session = with_address(begun(tour_cluster()));
     let surface = Surface::of(&session);
     if !surface.other_runs {
-        session = session.without_branches();
+        session = session.reduce(Hosting::HideBranches);
     }
     // Whoever acts or steps must see the state from which they start.
     let is_operated = parameter("clicker").is_some() || surface.action_bar;

@@ -4,7 +4,7 @@
 use std::str::FromStr;
 
 use dynamo_session::host;
-use dynamo_session::session::{Branching, Clock, Navigate};
+use dynamo_session::session::{Branching, Clock, Jump, Navigate};
 use dynamo_session::shown::export;
 use dynamo_session::tour::examples;
 use dynamo_sim::history::{Place, Saved};
@@ -128,7 +128,7 @@ impl Dynamo {
         let time = Time(whole(micros, "micros", most)?);
         let after = whole(after.unwrap_or(0.0), "after", f64::from(u32::MAX))?;
         let after = u32::try_from(after).map_err(|_| error("after: too large"))?;
-        self.page.replace(self.page.session().paused_at(Moment { time, after }));
+        self.page.dispatch(Jump::PauseAt(Moment { time, after }));
         Ok(())
     }
 

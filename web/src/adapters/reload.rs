@@ -8,7 +8,7 @@ use dynamo_core::RequestId;
 use dynamo_merge::Draft;
 use dynamo_session::address::options::Screen;
 use dynamo_session::selection::tool::Tool;
-use dynamo_session::session::{Action, Merge, Select, Session};
+use dynamo_session::session::{Action, Author, Merge, Select, Session};
 use dynamo_session::storage::workspace::{Arrival, Workspace};
 use dynamo_session::trace::asked::request_named;
 use gloo_timers::callback::Timeout;
@@ -107,7 +107,7 @@ fn restored(session: Session, mut screen: Screen, section: Option<Tool>) -> Sess
     let mut session = screen.restore_look(session.reduce(Select::Tool(None)));
     let has_list = screen.layers.tool == Some(Tool::Steps);
     if !has_list && section.is_none() && storage::read_here(ADDING).as_deref() == Some("true") {
-        session = session.adding_steps(None);
+        session = session.reduce(Author::AddSteps(None));
     }
     if let Some((read, draft)) = stored_merge() {
         session = session.reduce(Action::Merge(Merge::Choose(draft)));

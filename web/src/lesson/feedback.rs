@@ -16,7 +16,8 @@ use crate::state::store::Dispatch;
 
 /// Why the attempt so far falls short, once the result of the last action is visible.
 pub(crate) fn feedback(session: &Session, dispatch: &Dispatch) -> Html {
-    let Session { document, player, .. } = session;
+    let document = &session.document;
+    let player = &session.player;
     let Some(study) = document.study() else { return html! {} };
     let is_due = player.stop().is_none() && (!player.is_playing() || session.is_live());
     let has_moved = session.reading().has_attempt() || is_due && document.place != Place::Trunk;

@@ -131,7 +131,7 @@ impl Grade {
         let is_preview = field(message, "preview").is_truthy();
         self.is_ungraded = is_preview || field(message, "ungraded").is_truthy();
         if is_first && is_preview {
-            dispatch.replace(dispatch.session().previewed());
+            dispatch.dispatch(Navigate::Preview);
         }
         let (assigned, session) = (self.assigned.as_mut()?, dispatch.session());
         let stored = text(field(message, "state")).and_then(|it| Results::read(&it, assigned));

@@ -3,7 +3,7 @@
 
 use std::iter::successors;
 
-use dynamo_session::session::{Action, Branching, Explain, Playback, Select, Session};
+use dynamo_session::session::{Action, Branching, Explain, Layer, Playback, Select, Session};
 use dynamo_session::trace::order::Way;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent};
@@ -77,9 +77,9 @@ fn asked(event: &KeyboardEvent, session: &Session) -> Option<Asked> {
     let turns = is_clicker && !is_within(event, "textarea");
     // Some clickers send arrows or Space.
     let presents = !is_modified && presentation::is_on() && !keeps_all_keys(event);
-    let resumes = session.is_slide_copy() && session.selection.why.is_none();
+    let resumes = session.is_slide_copy() && !session.is_open(Layer::Why);
     // An explanation scrolls to its step by itself, but not through the details below its steps.
-    let is_explaining = session.selection.why.is_some();
+    let is_explaining = session.is_open(Layer::Why);
     let is_reading = (is_explaining || is_within(event, ".explanation"))
         && !is_within(event, ".explanation [open]");
     let page_of_explanation = |way| match is_explaining {

@@ -11,7 +11,7 @@ use dynamo_lab::risks::{Answers, Demonstration, Risk, demonstrate};
 use dynamo_session::commands::plan::Plan;
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::selection::topic::Topic;
-use dynamo_session::session::{Action, Select, UserInput};
+use dynamo_session::session::{Action, Jump, Select, UserInput};
 use dynamo_session::shown::Shown;
 use dynamo_session::tour::insight::unbroken;
 use dynamo_session::trace::shared::SharedRun;
@@ -153,7 +153,7 @@ fn show(dispatch: &Dispatch, shown: &Shown, risk: Risk, last: &RefCell<Last>) {
 
 /// The demonstration of a risk after the end of the user's run, with the key and value of the form.
 fn plan(dispatch: &Dispatch, shown: &Shown, risk: Risk) -> Option<Plan> {
-    let (session, key) = (dispatch.session().at_end(), shown.form_key()?);
+    let (session, key) = (dispatch.session().reduce(Jump::ToEnd), shown.form_key()?);
     let (run, start) = (session.document.run.get(), session.playhead());
     let field = find("#put-value");
     let typed = field.and_then(|it| js_sys::Reflect::get(&it, &JsValue::from_str("value")).ok());

@@ -11,7 +11,7 @@ use crate::words::{OPEN_A_FILE, SAVE_AS_A_FILE, SCRIPT_LABEL};
 use dynamo_session::course::outdated;
 use dynamo_session::files::{Unreadable, applying};
 use dynamo_session::selection::tool::Tool;
-use dynamo_session::session::{Action, Navigate, Select, Session};
+use dynamo_session::session::{Action, Navigate, Select, Session, Stored};
 use dynamo_session::storage::library::Entry;
 use dynamo_session::storage::workspace::{UNSTORED, Workspace};
 use dynamo_sim::ParseError;
@@ -164,9 +164,9 @@ fn applied(session: &Session, action: Action, is_stale: bool) -> Session {
             if let Some(list) =
                 study.source().and_then(|it| session.reduce(Select::Tool(None)).with_list(it)) =>
         {
-            list.into_work()
+            list.reduce(Stored::MarkAsWork)
         }
-        open => session.reduce(open).into_work(),
+        open => session.reduce(open).reduce(Stored::MarkAsWork),
     }
 }
 

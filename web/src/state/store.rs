@@ -34,6 +34,12 @@ impl Dispatch {
         self.apply(action.into());
     }
 
+    /// The same for a form, which shows why its action is refused. The session then stays as it is.
+    pub(crate) fn try_dispatch(&self, action: impl Into<Action>) -> Result<(), String> {
+        self.replace(self.session().try_reduce(action)?);
+        Ok(())
+    }
+
     fn apply(&self, action: Action) {
         // Not in place: after a panic in a reducer, the last state must still be readable.
         let session = self.session();

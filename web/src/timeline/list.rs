@@ -20,7 +20,7 @@ use dynamo_core::Key;
 use dynamo_explain::steps::lines;
 use dynamo_session::course::outline::{self, Outline, StepRole};
 use dynamo_session::selection::tool::Tool;
-use dynamo_session::session::{Action, Playback, Select, Session};
+use dynamo_session::session::{Action, Author, Navigate, Playback, Select, Session};
 use dynamo_session::trace::order::{Way, neighbour};
 use dynamo_session::trace::problems::refusals;
 use dynamo_session::trace::shared::SharedRun;
@@ -166,21 +166,15 @@ pub(crate) fn StepList(props: &StepListProps) -> Html {
         "step-title",
         tree.trunk().title().unwrap_or_default(),
         "Title",
-        Rc::new(move |session, text, continues| session.with_title(&text, &description, continues)),
-    );
-    let last = open.or(steps.len().checked_sub(1));
-    let add = fields.callback(Rc::new(move |session| session.adding_steps(last)));
-    let try_it = fields.button(
-        "Try as a student",
-        "button",
-        Rc::new(|session| {
-            session.trial().unwrap_or_else(|(step, why)| {
-                let shown =
-                    step.map_or_else(|| session.clone(), |it| session.reduce(Playback::GoTo(it)));
-                shown.reduce(Action::Fail(why))
-            })
+        Rc::new(move |_, title, continues| Author::Title {
+            title,
+            description: description.clone(),
+            continues,
         }),
     );
+    let last = open.or(steps.len().checked_sub(1));
+    let add = fields.callback(Author::AddSteps(last).into());
+    let try_it = try_button(&fields);
     html! {
         <div class="steps pane" onfocusin={pause_for_typing(&dispatch)}>
             <div class="pane-body steps-scroll">
@@ -263,12 +257,25 @@ fn use_open_question(
     (open.filter(|index| *index < count), Callback::from(move |index| setter.set(index)))
 }
 
+/// The button that opens the lesson, or else shows the step that is not ready for students.
+fn try_button(fields: &Fields) -> Html {
+    let fields = fields.clone();
+    let onclick = move |_| match fields.dispatch.session().study_to_try() {
+        Ok(study) => fields.apply(Navigate::Trial(Box::new(study))),
+        Err((step, why)) => {
+            if let Some(step) = step {
+                fields.apply(Playback::GoTo(step));
+            }
+            fields.apply(Action::Fail(why));
+        }
+    };
+    html! { <button type="button" class="button" {onclick}>{ "Try as a student" }</button> }
+}
+
 /// The buttons that move and delete a step.
 fn arrange(fields: &Fields, session: &Session, index: usize) -> Html {
     let arrow = |way: Way, name: &'static str, icon: Icon, focus: &'static str| {
-        let onclick = fields.focusing(focus).callback(Rc::new(move |session| {
-            session.with_move(index, way).unwrap_or_else(|| session.clone())
-        }));
+        let onclick = fields.focusing(focus).callback(Author::Move(index, way).into());
         html! {
             <button type="button" class="button is-icon" aria-label={name} title={name} disabled={neighbour(&session.document.run, index, way).is_none()} {onclick}>{ icon.html() }</button>
         }
@@ -276,11 +283,7 @@ fn arrange(fields: &Fields, session: &Session, index: usize) -> Html {
     let delete = fields.focusing(".is-open > .step-row,.steps-add").button(
         "Delete",
         "button",
-        Rc::new(move |session| {
-            session
-                .with_commands(index, &[])
-                .unwrap_or_else(|why| session.reduce(Action::Fail(why)))
-        }),
+        Author::Commands(index, Vec::new()).into(),
     );
     html! {
         <div class="step-arrange">

@@ -1,6 +1,7 @@
 //! Flags the captions and questions whose step no longer happens.
 
 use dynamo_session::course::loose_notes::LooseNote;
+use dynamo_session::session::Author;
 use dynamo_session::trace::shared::SharedRun;
 use yew::prelude::*;
 
@@ -15,9 +16,7 @@ pub(crate) fn notes(run: &SharedRun, dispatch: &Dispatch) -> Html {
              Undo or reverse that edit to bring it back.",
             note.text()
         );
-        let dispatch = dispatch.clone();
-        let delete =
-            Callback::from(move |_| dispatch.replace(dispatch.session().without_note(&note)));
+        let delete = dispatch.callback(Author::DeleteNote(Box::new(note)));
         html! {
             <div class="work-warning">
                 <p><b>{ "Step missing." }</b>{ text }</p>

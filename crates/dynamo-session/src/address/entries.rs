@@ -195,7 +195,12 @@ impl Entries {
         let layers = &mut self.wanted.layers;
         if entry.depth() <= layers.len() {
             let closed = layers.split_off(entry.depth());
-            return closed.iter().rfold(session.clone(), |next, layer| next.without_layer(*layer));
+            return closed.iter().rfold(session.clone(), |next, layer| {
+                match next.closing(*layer) {
+                    Some(close) => next.reduce(close),
+                    None => next,
+                }
+            });
         }
         let mut opened = entry.layers[layers.len()..].to_vec();
         opened.retain(|layer| !layers.contains(layer));

@@ -4,7 +4,6 @@
 mod layers;
 
 use std::fmt::{self, Display};
-use std::rc::Rc;
 
 use dynamo_lab::health::variant::Variant;
 use dynamo_lessons::Tab;
@@ -159,7 +158,7 @@ impl Screen {
             session = session.reduce(Branching::Part);
         }
         if self.view.is_none() {
-            Rc::make_mut(&mut session.selection).view = None;
+            session = session.reduce(Select::DefaultView);
         }
         // A bookmark opens the inspector of its selection, which may only have been highlighted.
         if self.layers.inspector.is_none()

@@ -5,7 +5,7 @@ use dynamo_sim::script::MAX_TEXT_BYTES;
 use dynamo_sim::{Moment, Script};
 
 use crate::document::route::part;
-use crate::session::{Playback, Session};
+use crate::session::{Hosting, Jump, Playback, Session};
 use crate::shown::cover;
 use crate::trace::stops::script;
 
@@ -36,7 +36,7 @@ pub fn with_poster(session: Session, hash: &str) -> Session {
         return session;
     }
     let moment = cover::of_session(&session).playhead();
-    session.with_poster(moment)
+    session.reduce(Hosting::Poster(moment))
 }
 
 /// The state that plays as a video does: to the end, or again from the start.
@@ -50,9 +50,9 @@ pub fn play(session: &Session) -> Session {
     let run = &session.document.run;
     let end = script::end(run);
     if session.playhead() < end || script::is_endless(run) {
-        session.playing_to(end)
+        session.reduce(Jump::PlayTo(end))
     } else {
-        session.reduce(Playback::Seek(start(session))).playing_to(end)
+        session.reduce(Playback::Seek(start(session))).reduce(Jump::PlayTo(end))
     }
 }
 

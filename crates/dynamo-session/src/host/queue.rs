@@ -9,7 +9,7 @@ use dynamo_sim::script::{MAX_COMMANDS, Trigger};
 use dynamo_sim::{Command, Moment, ParseError, Script, Setup, Time};
 
 use super::{RequestResult, check_directable, explain};
-use crate::session::{Action, Session, UserInput};
+use crate::session::{Action, Hosting, Jump, Session, UserInput};
 use crate::trace::order::last_command;
 use crate::trace::shared::SharedRun;
 use crate::trace::stops::{self, script};
@@ -173,7 +173,8 @@ impl Queue {
         let turn = self.turn(session);
         if session.playhead() < turn {
             if let Some(stale) = self.stale_read(session).filter(|end| *end <= session.playhead()) {
-                return Some(Next::Show(Box::new(session.skipped_to(turn).with_poster(stale))));
+                let next = session.reduce(Jump::SkipTo(turn)).reduce(Hosting::Poster(stale));
+                return Some(Next::Show(Box::new(next)));
             }
             return self.approach(session, turn, is_visible).map(Box::new).map(Next::Show);
         }
@@ -233,9 +234,9 @@ impl Queue {
         }
         self.state = State::Playing;
         if !is_visible {
-            return Some(session.skipped_to(turn));
+            return Some(session.reduce(Jump::SkipTo(turn)));
         }
-        (!was_started).then(|| session.playing_to(turn))
+        (!was_started).then(|| session.reduce(Jump::PlayTo(turn)))
     }
 
     fn begin(&mut self, session: Session, mut line: Line) -> Next {
@@ -254,20 +255,22 @@ impl Queue {
                 self.turn = Some((session.document.run.clone(), end));
                 session
             }
-            Line::Commands { text, input } => match session.with_input(input.clone()) {
-                Ok(next) => {
-                    if let UserInput::Request(operation) = input {
-                        self.client = Some(operation.request.client);
+            Line::Commands { text, input } => {
+                match session.try_reduce(Hosting::Input(input.clone())) {
+                    Ok(next) => {
+                        if let UserInput::Request(operation) = input {
+                            self.client = Some(operation.request.client);
+                        }
+                        next
                     }
-                    next
+                    Err(message) => {
+                        return match self.calls.remove(0).switched {
+                            Some(_) => Next::Show(Box::new(session.reduce(Action::Fail(message)))),
+                            None => Next::Settle(Err(Rejection { message, line: Some(text) })),
+                        };
+                    }
                 }
-                Err(message) => {
-                    return match self.calls.remove(0).switched {
-                        Some(_) => Next::Show(Box::new(session.reduce(Action::Fail(message)))),
-                        None => Next::Settle(Err(Rejection { message, line: Some(text) })),
-                    };
-                }
-            },
+            }
         };
         self.state = State::Begun;
         Next::Show(Box::new(next))
@@ -302,7 +305,7 @@ fn without_idle_time(session: &Session, turn: Moment) -> Session {
     let (run, now) = (&session.document.run, session.playhead());
     let has_run_on = session.player.is_free() || now.time == run.horizon();
     let is_idle = !session.is_live() && run.index().steps.over(now) == run.index().steps.over(turn);
-    if has_run_on && is_idle { session.paused_at(turn) } else { session.clone() }
+    if has_run_on && is_idle { session.reduce(Jump::PauseAt(turn)) } else { session.clone() }
 }
 
 fn last_result(session: &Session, client: ClientId) -> Option<RequestResult> {

@@ -5,8 +5,8 @@ use std::rc::Rc;
 use dynamo_sim::{Command, Moment};
 
 use super::{
-    Branching, Clock, Explain, Layers, Merge, Navigate, Playback, Presenting, Replaying, Select,
-    Session, Touring, UserInput,
+    Author, Branching, Clock, Explain, Hosting, Jump, Layers, Merge, Navigate, Playback,
+    Presenting, Replaying, Select, Session, Stored, Touring, UserInput,
 };
 use crate::course::results::Results;
 use crate::course::study::Reader;
@@ -31,6 +31,10 @@ pub enum Action {
     Touring(Touring),
     Read(Reader),
     Presenting(Presenting),
+    Author(Author),
+    Jump(Jump),
+    Hosting(Hosting),
+    Stored(Stored),
     /// Opens layers again, and goes to a moment if there is one.
     Reopen(Box<Layers>, Option<Moment>),
     Undo,
@@ -59,7 +63,8 @@ macro_rules! from_subjects {
     )*};
 }
 from_subjects!(
-    Navigate, Playback, Clock, Select, Explain, Branching, Replaying, Touring, Presenting
+    Navigate, Playback, Clock, Select, Explain, Branching, Replaying, Touring, Presenting, Author,
+    Jump, Hosting, Stored
 );
 
 /// What an action ends before it applies. Each variant includes those above it.
@@ -99,15 +104,38 @@ impl Action {
         }
     }
 
+    /// Whether it is a control of the run, to which a replay or a slide gives a meaning of its own.
+    /// Edits, and what the page does by itself, leave both open.
+    pub(super) fn is_control(&self) -> bool {
+        !matches!(
+            self,
+            Action::Author(_) | Action::Jump(_) | Action::Hosting(_) | Action::Stored(_)
+        )
+    }
+
+    /// Whether a lecture has to end first, if this action opens something else.
+    pub(super) fn may_leave_slide(&self) -> bool {
+        self.is_control() && !matches!(self, Action::Presenting(_))
+    }
+
+    /// An edit replaces the run by a copy, which closes "Why?" and the replay. A title changes no
+    /// event, and Share's link has to keep them.
+    pub(super) fn keeps_layers(&self) -> bool {
+        matches!(self, Action::Author(Author::Title { .. }))
+    }
+
     pub(super) fn interrupts(&self) -> Interrupts {
         use Action::*;
         match self {
             Clock(_) | Quiet(_) | Merge(super::Merge::Options(_)) => Interrupts::Nothing,
+            Author(action) => action.interrupts(),
+            Hosting(action) => action.interrupts(),
+            Stored(action) => action.interrupts(),
             Select(_) | Say(_) | Fail(_) | Restore(..) | ForgetResults => Interrupts::Search,
             // These interrupt playback themselves, once they have seen whether the picture moves.
             Now(_) | InTurn(_) | Playback(_) | Touring(_) => Interrupts::Search,
             Navigate(_) | Explain(_) | Branching(_) | Merge(_) | Read(_) | Presenting(_) | Undo
-            | Replaying(_) | Reopen(..) | Redo | AvoidRace => Interrupts::Playback,
+            | Replaying(_) | Reopen(..) | Redo | AvoidRace | Jump(_) => Interrupts::Playback,
         }
     }
 }
@@ -131,6 +159,10 @@ impl Session {
                 self.read(reader);
             }
             Action::Presenting(action) => self.change_presentation(action),
+            Action::Author(action) => self.author(action)?,
+            Action::Jump(action) => self.jump(action),
+            Action::Hosting(action) => self.follow_host(action)?,
+            Action::Stored(action) => self.follow_storage(action)?,
             Action::Reopen(layers, moment) => self.reopen(layers, moment),
             Action::Undo => self.undo(),
             Action::Redo => self.redo(),
@@ -138,7 +170,7 @@ impl Session {
             Action::Say(text) => self.say(text, false),
             Action::Fail(text) => self.say(text, true),
             Action::Quiet(number) => {
-                self.notice.take_if(|notice| notice.number == number);
+                self.parts.notice.take_if(|notice| notice.number == number);
                 self.pending.loading.dismiss(number);
             }
             Action::Restore(id, stored) => self.restore_results(id, *stored),

@@ -2,7 +2,7 @@
 
 use dynamo_sim::Script;
 
-use super::Session;
+use super::{Layer, Session};
 use crate::document::Edit;
 use crate::document::activity::Activity;
 use crate::document::file::{extensible, fresh};
@@ -19,7 +19,7 @@ impl Session {
     pub fn has_step(&self, way: Way) -> bool {
         let (run, now) = (&self.document.run, self.playhead());
         match (&self.document.activity, way) {
-            _ if self.selection.why.is_some() => true,
+            _ if self.is_open(Layer::Why) => true,
             (Activity::Lesson(_), _) if let Some(deck) = self.deck() => deck.click(way).is_some(),
             (Activity::Lesson(study), Way::Forward) => study.step < study.lesson.steps.len(),
             (Activity::Lesson(study), Way::Back) => study.step > 0,
@@ -62,7 +62,8 @@ impl Session {
             earlier.undo();
         }
         if earlier.chapter().is_some() && earlier.document.opened != self.document.opened {
-            *self = Session { notice: None, ..earlier };
+            *self = earlier;
+            self.parts.notice = None;
             let view = self.document.activity.staging().and_then(|it| it.look.view);
             (self.selection_mut().view, self.selection_mut().enlarged) = (view, view.map(|_| true));
         }

@@ -5,19 +5,17 @@ use crate::selection::tool::Tool;
 use crate::trace::order::Way;
 
 impl Session {
-    /// The state in which commands are added after the step with this index, or else at the playhead.
-    pub fn adding_steps(&self, after: Option<usize>) -> Session {
-        self.changed(|next| {
-            next.leave_text();
-            // After the last step, the time that the author has let pass stays.
-            let is_there = after == next.current_step() && !next.has_step(Way::Forward);
-            if let Some(step) = after.filter(|_| !is_there) {
-                next.go_to(step);
-            }
-            next.wait_for_repair();
-            next.selection_mut().tool = None;
-            next.adding_to = Some(next.handle());
-        })
+    /// Has commands added after the step with this index, or else at the playhead.
+    pub(super) fn begin_adding(&mut self, after: Option<usize>) {
+        self.leave_text();
+        // After the last step, the time that the author has let pass stays.
+        let is_there = after == self.current_step() && !self.has_step(Way::Forward);
+        if let Some(step) = after.filter(|_| !is_there) {
+            self.go_to(step);
+        }
+        self.wait_for_repair();
+        self.selection_mut().tool = None;
+        self.adding_to = Some(self.handle());
     }
 
     /// While steps are being added, how many precede the next one.

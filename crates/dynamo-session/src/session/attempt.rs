@@ -6,7 +6,6 @@ use dynamo_sim::history::{BranchTree, Place, Saved};
 use dynamo_sim::{Command, Moment, Script};
 
 use super::Session;
-use crate::course::results::Results;
 use crate::course::study::Study;
 use crate::document::Edit;
 use crate::document::activity::Activity;
@@ -39,33 +38,10 @@ impl Session {
         is_at_exercise && !self.is_lecture() && !self.is_trial()
     }
 
-    /// The state in which the open lesson is at a step, possibly with other problems.
-    pub(crate) fn with_lesson_at(&self, study: Study, step: usize) -> Session {
-        self.changed(|next| {
-            next.document_mut().set_activity(Activity::Lesson(study));
-            next.without_undo(|next| next.turn_to(step));
-        })
-    }
-
-    /// The state in which the open step's prediction is answered. Unlike the action, it plays nothing.
-    pub(crate) fn with_prediction(&self, options: Vec<usize>) -> Session {
-        let mut next = self.clone();
-        next.document_mut().change_study(&|study| study.prediction = Some(options.clone()));
-        next
-    }
-
-    /// The state with stored results merged in. Unlike the action, it lets playback go on.
-    pub(crate) fn with_earlier_results(&self, study: &Study, stored: Results) -> Session {
-        let mut next = self.clone();
-        next.restore_results(study.id.clone(), stored);
-        next
-    }
-
-    /// The state with other results for a lesson, which has to be opened again to show them.
-    pub(crate) fn with_results(&self, study: &Study, results: Results) -> Session {
-        let mut next = self.clone();
-        next.user.grades.change(study, &|old| old.clone_from(&results));
-        next
+    /// Turns the open lesson to a step, possibly with other problems.
+    pub(super) fn put_lesson_at(&mut self, study: Study, step: usize) {
+        self.document_mut().set_activity(Activity::Lesson(study));
+        self.without_undo(|session| session.turn_to(step));
     }
 
     /// The student's commands in the open exercise, wherever the playhead is.
@@ -84,24 +60,24 @@ impl Session {
         Saved { tree, shown, ..file }.to_string().strip_prefix(&given).map(String::from)
     }
 
-    /// The state in which such a text is resumed, if it fits the open exercise.
-    pub(crate) fn with_moves(&self, text: &str) -> Option<Session> {
+    /// Resumes such a text, if it fits the open exercise.
+    pub(super) fn resume_moves(&mut self, text: &str) -> Option<()> {
         let trunk = self.document.tree.trunk();
         let file: Saved = format!("{}{text}", trunk.without_comments()).parse().ok()?;
         let (tree, place) = grafted(trunk.clone(), &file)?;
         let (last, command) = order::timed(tree.branch(place)?.lines.last()?)?;
         let bookmark = file.bookmark?;
-        Some(self.changed(|next| {
-            next.change(Edit::Replace(tree, place));
-            next.note_attempt();
-            next.selection_mut().focus = bookmark.key.or(self.selection.focus.clone());
-            next.pause_at(bookmark.moment);
-            // The student has yet to see their last action reach the goal.
-            if next.is_step_over() {
-                next.pause_at(last);
-                next.play_to_verdict();
-            }
-            next.player.follow(command.request());
-        }))
+        let focus = bookmark.key.or(self.selection.focus.clone());
+        self.change(Edit::Replace(tree, place));
+        self.note_attempt();
+        self.selection_mut().focus = focus;
+        self.pause_at(bookmark.moment);
+        // The student has yet to see their last action reach the goal.
+        if self.is_step_over() {
+            self.pause_at(last);
+            self.play_to_verdict();
+        }
+        self.parts.player.follow(command.request());
+        Some(())
     }
 }

@@ -98,7 +98,7 @@ impl Session {
     fn compare(&mut self, place: Place) {
         if place != self.document.place && self.document.row(place).is_some() {
             self.change(Edit::Compare(place));
-            self.player.set_playing(false);
+            self.parts.player.set_playing(false);
         }
     }
 

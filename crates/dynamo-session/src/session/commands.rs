@@ -20,15 +20,10 @@ use crate::trace::stops::{self, Awaited, Stop};
 use crate::trace::{cluster, hold, order, problems};
 
 impl Session {
-    /// The state at the result of the action that is playing, with all of its stages.
-    pub fn at_result(&self) -> Session {
-        self.changed(Session::skip_to_result)
-    }
-
     pub(super) fn act(&mut self, command: Command) -> Result<(), String> {
         self.checkpoint();
         self.insert(command)?;
-        self.player.jump(self.playhead());
+        self.parts.player.jump(self.playhead());
         Ok(())
     }
 
@@ -134,7 +129,7 @@ impl Session {
     /// Starts stages of commands, which are undone as a whole.
     pub(super) fn submit_all(&mut self, stages: Vec<Vec<Command>>) -> Result<(), String> {
         self.checkpoint();
-        let (mut stages, mut queue) = (stages.into_iter(), self.player.take_stages());
+        let (mut stages, mut queue) = (stages.into_iter(), self.parts.player.take_stages());
         let first = stages.next().unwrap_or_default();
         queue.extend(stages);
         self.start(first, queue)?;
@@ -146,10 +141,10 @@ impl Session {
     /// Begins to show an action. In free play that is short, because the user repeats it.
     pub(super) fn present(&mut self) {
         if self.chapter().is_none() && !self.document.is_lesson() {
-            self.player.begin_click(&self.user.habits);
+            self.parts.player.begin_click(&self.user.habits);
             self.pending.keeps_look = true;
         }
-        self.player.restart_caption(&self.document.run);
+        self.parts.player.restart_caption(&self.parts.document.run);
     }
 
     fn wait_for_membership(&mut self) {
@@ -166,9 +161,9 @@ impl Session {
         } else if !self.document.is_lesson() {
             let response = stops::response(&self.document.run, &self.view(), client);
             self.simulate_to(response.time);
-            self.player.skip_to(response);
+            self.parts.player.skip_to(response);
         } else if let Some(response) = self.player.stop().map(|it| it.response) {
-            self.player.skip_to(response);
+            self.parts.player.skip_to(response);
         }
     }
 
@@ -176,14 +171,14 @@ impl Session {
         let mut awaited = Awaited::default();
         if moment > self.playhead() && awaited.add(&self.view(), command) {
             let stop = self.look_ahead(|run| Stop::result(run, moment, awaited));
-            self.player.play_to(stop.before_next_command(&self.document.run, moment));
+            self.parts.player.play_to(stop.before_next_command(&self.parts.document.run, moment));
         }
-        self.player.skip_to(moment);
+        self.parts.player.skip_to(moment);
     }
 
     pub(super) fn skip_to_result(&mut self) {
         while let Some(end) = self.player.stop().map(|it| it.end) {
-            self.player.skip_to(end);
+            self.parts.player.skip_to(end);
             self.settle();
         }
     }
@@ -191,14 +186,14 @@ impl Session {
     /// Skips to the end of what is going on, where an action of several stages can begin.
     pub(super) fn finish_step(&mut self) {
         self.skip_to_result();
-        self.player.move_to(self.document.after_requests(self.playhead()));
+        self.parts.player.move_to(self.document.after_requests(self.playhead()));
     }
 
     /// Goes to a free time between two steps, and returns the turns of the steps.
     pub(super) fn make_room(&mut self, span: Duration) -> Result<Vec<Turn>, String> {
         let now = self.playhead();
         let (free, turns) = self.rewrite(|it| it.make_room(now, span))?;
-        self.player.move_to(free);
+        self.parts.player.move_to(free);
         Ok(turns)
     }
 
@@ -223,7 +218,7 @@ impl Session {
         let Some(stop) = self.player.stop().filter(|it| it.end <= self.playhead()) else { return };
         // Traffic goes on after the result of a command, but not after a presented step.
         let goes_on = !stop.awaited.is_empty() && self.is_live();
-        let mut queue = self.player.take_stages();
+        let mut queue = self.parts.player.take_stages();
         if let Some(commands) = queue.pop_front() {
             // A later stage does not take the focus from a key that the user has typed meanwhile.
             let typed = self.selection.focus.clone().filter(|_| self.selection.is_typed);
@@ -231,10 +226,10 @@ impl Session {
             if let Some(key) = typed {
                 self.selection_mut().type_key(key);
             }
-            return self.player.restart_caption(&self.document.run);
+            return self.parts.player.restart_caption(&self.parts.document.run);
         }
-        self.player.clear_stop();
-        self.player.set_playing(goes_on);
+        self.parts.player.clear_stop();
+        self.parts.player.set_playing(goes_on);
         self.play_to_verdict();
     }
 
@@ -281,17 +276,17 @@ impl Session {
         }
         let now = self.playhead();
         self.delay_later_steps(later, &old)?;
-        self.player.set_playing(plays);
+        self.parts.player.set_playing(plays);
         if runs_freely && queue.is_empty() {
-            self.player.clear_stop();
+            self.parts.player.clear_stop();
         } else if !awaited.is_empty() {
             // Every command changes the future, and with it the result of those before it.
             let mut stop = self.look_ahead(|run| Stop::result(run, now, awaited));
             if (request.is_some() || is_inserted) && !self.document.is_lesson() {
                 stop = stop.before_next_command(&self.document.run, now);
             }
-            self.player.set_stop(if queue.is_empty() { stop } else { stop.hurried() }, queue);
-            self.player.follow(request);
+            self.parts.player.set_stop(if queue.is_empty() { stop } else { stop.hurried() }, queue);
+            self.parts.player.follow(request);
         }
         Ok(())
     }
@@ -309,12 +304,12 @@ impl Session {
             // An author's steps move only in the list of steps.
             if self.document.has_own_text() {
                 branched.document_mut().take_lines(&self.document)?;
-                self.document = branched.document;
+                self.parts.document = branched.parts.document;
             }
             self.selection_mut().forget_events();
         }
         if let Some(line) = self.document.line_of(at, &command) {
-            self.player.move_to(stops::instant(&self.document.run, line, at));
+            self.parts.player.move_to(stops::instant(&self.parts.document.run, line, at));
         }
         // Gossip would show the beliefs about the selected node in place of the news.
         if matches!(command, Command::Membership { .. }) && self.mode() == Mode::Gossip {

@@ -2,7 +2,7 @@
 
 use dynamo_sim::{Command, Moment, Script};
 
-use super::{Interrupts, Session};
+use super::{Interrupts, Layer, Session};
 use crate::course::loose_notes::LooseNote;
 use crate::course::outline::{self, Outline};
 use crate::document::Edit;
@@ -19,55 +19,53 @@ impl Session {
         order::commands(&self.document.run, index)
     }
 
-    /// The state after a step has got other commands. Those that are missing at the end are deleted,
-    /// and a step without a request can get further ones.
-    ///
-    /// # Errors
-    ///
-    /// The reason why one of them is rejected.
-    pub fn with_commands(&self, index: usize, commands: &[Command]) -> Result<Session, String> {
-        let listed = &self.document.run;
+    pub(super) fn replace_commands(
+        &mut self,
+        index: usize,
+        commands: &[Command],
+    ) -> Result<(), String> {
+        let listed = self.document.run.clone();
         if index >= listed.index().steps.all().len() || commands == self.step_commands(index) {
-            return Ok(self.clone());
+            return Ok(());
         }
-        let mut next = self.editable();
+        let look = self.step_look();
+        self.begin_rearranging();
         // A deleted step keeps its edit, for Undo to restore both.
         if !commands.is_empty() {
-            next.document_mut().set_step_edit(index, None);
+            self.document_mut().set_step_edit(index, None);
         }
-        let result = next.document.with_commands(listed, index, commands)?;
-        Ok(next.rearranged(result, self.step_look()))
+        let result = self.document.with_commands(&listed, index, commands)?;
+        self.adopt_rearranged(result, look);
+        Ok(())
     }
 
-    /// The state in which a step has this unapplied edit, or none. It adds nothing to undo.
-    pub fn with_step_edit(&self, index: usize, edit: Option<StepEdit>) -> Session {
-        if self.document.step_edit(index) == edit.as_ref() {
-            return self.clone();
+    pub(super) fn type_in_step(&mut self, index: usize, edit: Option<StepEdit>) {
+        if self.document.step_edit(index) != edit.as_ref() {
+            self.interrupt(Interrupts::Playback);
+            self.leave_text();
+            self.document_mut().set_step_edit(index, edit);
         }
-        self.changed(|next| {
-            next.leave_text();
-            next.document_mut().set_step_edit(index, edit);
-        })
     }
 
-    /// The state after a step has traded places with its neighbour.
-    pub fn with_move(&self, index: usize, way: Way) -> Option<Session> {
-        let (listed, next) = (&self.document.run, self.editable());
-        let result =
-            next.document.with_move(listed, index, order::neighbour(listed, index, way)?)?;
-        Some(next.rearranged(result, self.step_look()))
-    }
-
-    fn editable(&self) -> Session {
-        let mut next = self.interrupted(Interrupts::Playback);
-        next.checkpoint();
-        next.leave_text();
-        next
-    }
-
-    fn rearranged(mut self, result: Rearranged, look: Option<Look>) -> Session {
-        let Rearranged { mut document, is_new, notices, step } = result;
+    pub(super) fn move_step(&mut self, index: usize, way: Way) {
+        let listed = self.document.run.clone();
+        let Some(neighbour) = order::neighbour(&listed, index, way) else { return };
         let before = self.clone();
+        self.begin_rearranging();
+        match self.document.with_move(&listed, index, neighbour) {
+            Some(result) => self.adopt_rearranged(result, before.step_look()),
+            None => *self = before,
+        }
+    }
+
+    fn begin_rearranging(&mut self) {
+        self.interrupt(Interrupts::Playback);
+        self.checkpoint();
+        self.leave_text();
+    }
+
+    fn adopt_rearranged(&mut self, result: Rearranged, look: Option<Look>) {
+        let Rearranged { mut document, is_new, notices, step } = result;
         if is_new {
             self.detach();
             self.note_own();
@@ -80,25 +78,18 @@ impl Session {
         self.pause_at(Moment::default());
         step.into_iter().for_each(|it| self.go_to(it));
         self.follow_look(look);
-        self.into_work().finish(&before)
+        self.mark_as_work();
     }
 
-    /// The state after the user has deleted a note whose step is missing.
-    pub fn without_note(&self, note: &LooseNote) -> Session {
+    pub(super) fn delete_note(&mut self, note: &LooseNote) {
         let mut script = self.document.run.get().script().clone();
         note.remove(&mut script);
-        self.changed(|next| next.annotate(script, false))
+        self.annotate(script, false);
     }
 
     /// The steps of the shown run with their notes.
     pub fn outline(&self) -> Outline {
         Outline::of(&self.document.run, self.document.activity.base_look())
-    }
-
-    /// The state after the texts, questions or looks of the outline have changed. If it `continues`
-    /// the last change, as the next key in a field does, one Undo reverts both.
-    pub fn with_outline(&self, change: &dyn Fn(&mut Outline), continues: bool) -> Session {
-        self.changed(|next| next.change_outline(change, continues))
     }
 
     pub(super) fn change_outline(&mut self, change: &dyn Fn(&mut Outline), continues: bool) {
@@ -108,18 +99,15 @@ impl Session {
         let script = new.annotated(&old, &self.document.run);
         if script != *self.document.run.get().script() {
             self.annotate(script, continues);
-            self.player.set_playing(false);
+            self.parts.player.set_playing(false);
             self.follow_look(look);
         }
     }
 
-    /// The state after the title or the description of the run has changed.
-    pub fn with_title(&self, title: &str, description: &str, continues: bool) -> Session {
+    pub(super) fn set_title(&mut self, title: &str, description: &str, continues: bool) {
         let about = outline::about(title, description);
         let script = Script { about, ..self.document.run.get().script().clone() };
-        // The edit replaces the run by a copy, which closes "Why?" and the replay. A title changes
-        // no event, and Share's link has to keep them.
-        self.changed(|next| next.annotate(script, continues)).with_layers_of(self)
+        self.annotate(script, continues);
     }
 
     fn annotate(&mut self, script: Script, continues: bool) {
@@ -143,7 +131,7 @@ impl Session {
         let is_same_run = self.document.run.is_same_run(&before.document.run);
         let has_stepped = is_same_run && self.current_step() != before.current_step();
         let is_busy =
-            self.pending.keeps_look || before.player.is_lagging() || before.selection.why.is_some();
+            self.pending.keeps_look || before.player.is_lagging() || before.is_open(Layer::Why);
         if has_stepped && !is_busy {
             self.follow_look(before.step_look());
         }
@@ -170,7 +158,7 @@ impl Session {
     /// Between steps that look alike, the user's own choice stays.
     pub(super) fn follow_look(&mut self, before: Option<Look>) {
         let look = self.step_look();
-        if look != before && !self.document.is_lesson() && self.selection.why.is_none() {
+        if look != before && !self.document.is_lesson() && !self.is_open(Layer::Why) {
             let look = Look {
                 enlarged: self.selection.enlarged,
                 ..look.unwrap_or(self.document.activity.base_look())

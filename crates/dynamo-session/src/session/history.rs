@@ -41,7 +41,7 @@ impl Session {
     pub(super) fn checkpoint(&mut self) {
         let snapshot = self.snapshot();
         Rc::make_mut(&mut self.trail.history).record(snapshot);
-        (self.notice, self.pending.race) = (None, None);
+        (self.parts.notice, self.pending.race) = (None, None);
         self.pending.is_looked_up = false;
     }
 
@@ -92,13 +92,13 @@ impl Session {
             self.document_mut().keep_edits_of(&latest.document);
         }
         self.trail.own = snapshot.own;
-        self.player.set_playing(self.player.is_playing() && self.player.stop().is_some());
+        self.parts.player.set_playing(self.player.is_playing() && self.player.stop().is_some());
         // The open panels and the mode are no change of a document, so they stay.
         if self.document.opened != opened {
             selection.show_mode(self.mode());
         }
         let focus = self.selection.focus.clone();
-        self.selection = Rc::new(Selection { focus, pick: None, why: None, ..selection });
+        self.parts.selection = Rc::new(Selection { focus, pick: None, why: None, ..selection });
         true
     }
 
@@ -115,7 +115,7 @@ impl Session {
 
     pub(super) fn restore(&mut self, snapshot: &Snapshot) {
         self.set_document(snapshot.document.restore(), Player::at(snapshot.position.clone()));
-        self.selection = snapshot.selection.clone();
+        self.parts.selection = snapshot.selection.clone();
         if self.player.stop().is_some() && !self.document.run.is_unloaded(self.playhead()) {
             self.present();
         }
@@ -123,8 +123,8 @@ impl Session {
 
     /// Replaces the open document, and ends all that was under way in it.
     pub(super) fn set_document(&mut self, document: Document, player: Player) {
-        self.presentation.follow(self.handle(), &document);
-        (self.document, self.player) = (Rc::new(document), player);
+        self.parts.presentation.follow(self.handle(), &document);
+        (self.parts.document, self.parts.player) = (Rc::new(document), player);
         self.pending = Pending::default();
     }
 
@@ -161,48 +161,43 @@ impl Session {
         self.document.unrecorded(Bookmark { moment, ..bookmark })
     }
 
-    /// The same state, in which the open document is the user's work.
-    pub fn into_work(mut self) -> Session {
+    /// Notes that the open document is the user's work.
+    pub(super) fn mark_as_work(&mut self) {
         self.document_mut().identity_mut().is_work = true;
-        self
     }
 
-    /// The same state, with a stored run waiting in free play.
-    pub(crate) fn with_own(mut self, saved: Saved) -> Session {
+    /// Lets a stored run wait in free play.
+    pub(super) fn shelve_as_own(&mut self, saved: Saved) {
         self.user.opened += 1;
         self.trail.own = self.user.opened;
         self.trail.shelve(Snapshot::of(saved, self.user.opened));
-        self
     }
 
-    /// The state in which a stored run is open.
-    pub fn with_stored(&self, saved: Saved, is_own: bool) -> Session {
-        let mut next = self.clone();
-        next.end_lecture();
+    pub(super) fn open_stored(&mut self, saved: Saved, is_own: bool) {
+        self.end_lecture();
         let activity = if is_own { Activity::Own } else { Activity::of(&saved) };
-        next.open(saved, activity);
-        next.follow_look(None);
-        next.finish(self).into_work()
+        self.open(saved, activity);
+        self.follow_look(None);
+        self.mark_as_work();
     }
 
-    /// The same state as a correction of another one, which adds nothing to undo.
-    pub(crate) fn in_place_of(mut self, other: &Session) -> Session {
+    /// Makes this state a correction of another one, which adds nothing to undo.
+    pub(super) fn take_place_of(&mut self, other: &Session) {
         self.selection_mut().tool = other.selection.tool;
         self.trail.history = other.trail.history.clone();
         self.user.visits = other.user.visits;
-        self
     }
 
-    /// The state after a document was deleted. Only Undo leads back to it.
-    pub fn without(&self, handle: Handle) -> Session {
-        let mut next = self.clone();
+    /// Closes a document that was deleted. Only Undo leads back to it.
+    pub(super) fn close_deleted(&mut self, handle: Handle) {
+        let before = self.clone();
         // After Undo, free play can refer to a document that was deleted earlier.
         if handle == self.trail.own || !self.has(self.trail.own) {
-            next.reset_own();
+            self.reset_own();
         }
-        next.revisit(if handle == self.handle() { next.trail.own } else { self.handle() });
-        next.trail.forget(handle);
-        next.finish(self).in_place_of(self)
+        self.revisit(if handle == before.handle() { self.trail.own } else { before.handle() });
+        self.trail.forget(handle);
+        self.take_place_of(&before);
     }
 
     /// Records the state of the open document, before another one takes its place.
@@ -282,7 +277,7 @@ impl Session {
         self.shelve();
         self.restore(&snapshot);
         self.note_own();
-        self.player.set_playing(self.player.stop().is_some());
+        self.parts.player.set_playing(self.player.stop().is_some());
         let selection = Selection::clone(&snapshot.selection);
         *self.selection_mut() =
             Selection { pick: None, lit: None, why: None, tool: None, cutting: false, ..selection };

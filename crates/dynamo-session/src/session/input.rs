@@ -71,20 +71,6 @@ impl UserInput {
 }
 
 impl Session {
-    /// Like [`Action::Now`], for a caller that reports a failure itself. Its reader has not
-    /// chosen the moment, and so is not told of a branch.
-    pub(crate) fn with_input(&self, input: UserInput) -> Result<Session, String> {
-        let mut outcome = Ok(());
-        let next = self.changed(|next| outcome = next.enter_input(input));
-        outcome.map(|()| next)
-    }
-
-    /// The session for a surface that has no way to another branch.
-    pub fn without_branches(mut self) -> Session {
-        self.user.hides_branches = true;
-        self
-    }
-
     pub(super) fn give(&mut self, input: UserInput) -> Result<(), String> {
         let branches = self.document.tree.branches().len();
         self.enter_input(input)?;
@@ -96,9 +82,9 @@ impl Session {
         Ok(())
     }
 
-    fn enter_input(&mut self, input: UserInput) -> Result<(), String> {
+    pub(super) fn enter_input(&mut self, input: UserInput) -> Result<(), String> {
         if !input.has_own_time() && self.awaited().is_some() {
-            self.notice = None;
+            self.parts.notice = None;
             self.pending.loading.postpone(Action::InTurn(input));
             return Ok(());
         }

@@ -6,7 +6,7 @@
 use dynamo_sim::history::{Bookmark, Saved};
 
 use super::presentation::{Lecture, LeftSlide};
-use super::{Action, Layer, Merge, Presenting, Select, Session};
+use super::{Action, Layer, Presenting, Select, Session, Stored};
 use crate::course::lecture::{self, Presenter};
 use crate::document::activity::Activity;
 use crate::document::file::extensible;
@@ -25,10 +25,10 @@ impl Session {
     pub(crate) fn behind_copy(&self) -> Session {
         let identity = self.document.identity;
         if identity.is_presented {
-            return self.changed(Session::end_lecture);
+            return self.reduce(Stored::LeaveCopy);
         }
         if self.is_slide_copy() && !identity.is_work {
-            let behind = self.changed(Session::end_interruption);
+            let behind = self.reduce(Stored::LeaveCopy);
             // Only its address opens a built-in lesson, and the copy has another one.
             let is_built_in = behind.document.study().is_some_and(|study| study.text.is_none());
             if !is_built_in {
@@ -43,14 +43,12 @@ impl Session {
     pub fn escape_on_copy(&self) -> Action {
         let selection = &self.selection;
         let has_panel = selection.panel() != Panel::View || selection.fills_window();
-        if has_panel || selection.pick.is_some() || selection.cutting || self.replay().is_some() {
+        if has_panel || selection.pick.is_some() || selection.cutting || self.is_open(Layer::Replay)
+        {
             return Select::Close.into();
         }
-        match self.layers().last() {
-            Some(Layer::Enlarged) => Select::ShrinkView.into(),
-            Some(Layer::Merge) => Action::Merge(Merge::Close),
-            _ => Presenting::End.into(),
-        }
+        let topmost = self.layers().pop();
+        topmost.and_then(|layer| self.closing(layer)).unwrap_or(Presenting::End.into())
     }
 
     /// On the full page, continues at the moment on screen with a copy. Elsewhere, ends the lecture.
@@ -61,7 +59,7 @@ impl Session {
         if !is_on_page || is_practice {
             return self.end_lecture();
         }
-        self.player.set_playing(false);
+        self.parts.player.set_playing(false);
         let (slide, history) = (self.snapshot(), self.trail.history.clone());
         let of_lesson = self.document.followed_lesson().map(|study| study.step + study.question);
         let index = of_lesson.or(self.current_step()).unwrap_or(0);
@@ -73,7 +71,7 @@ impl Session {
         self.open(Saved { bookmark, ..extensible(script) }, Activity::Opened);
         self.document_mut().name_versions_like(&labelling);
         self.selection_mut().show(slide.selection.look());
-        self.notice = None;
+        self.parts.notice = None;
         let left = LeftSlide {
             lecture,
             slide,
@@ -84,7 +82,7 @@ impl Session {
             is_at_withheld_exercise,
         };
         self.document_mut().identity_mut().slide = Some(left.copy);
-        self.presentation.interrupt(left);
+        self.parts.presentation.interrupt(left);
     }
 
     /// Returns to the slide as it was left.
@@ -95,8 +93,8 @@ impl Session {
         let mut lecture = Lecture::clone(&left.lecture);
         (lecture.before, lecture.trail) = (self.snapshot(), self.trail.clone());
         self.restore(&left.slide);
-        (self.trail.history, self.notice) = (left.history.clone(), None);
-        self.presentation.show(lecture);
+        (self.trail.history, self.parts.notice) = (left.history.clone(), None);
+        self.parts.presentation.show(lecture);
     }
 
     /// Returns to where the presentation was started.
@@ -104,7 +102,7 @@ impl Session {
         let Some(left) = self.presentation.left_slide().cloned() else { return };
         let has_stayed_on_copy = self.is_slide_copy() && self.visit() == left.visit;
         let has_changed_copy = self.is_slide_copy() && self.document.identity.is_work;
-        self.presentation.end();
+        self.parts.presentation.end();
         self.revisit(left.lecture.before.handle());
         self.selection_mut().tool = left.lecture.from_tool;
         // Undo goes on with the document's own edits. After a visit to another document, those

@@ -66,12 +66,14 @@ impl Layers {
     /// Those of a session.
     pub fn of(session: &Session) -> Layers {
         let selection = &session.selection;
-        let inspected = selection.pick.as_ref().filter(|_| session.is_inspecting());
+        let inspected = selection.pick.as_ref().filter(|_| session.is_open(Layer::Inspector));
         let simulated = session.replay().filter(|replay| replay.result.is_some());
+        let has_tool = session.is_open(Layer::Menu) || session.is_open(Layer::Tool);
         Layers {
+            // A merge that the playhead has yet to reach is not open, but has to be kept.
             merge: selection.merging.as_ref().map(|merging| merging.read),
             enlarged: session.enlarged(),
-            tool: selection.tool.filter(|tool| !tool.is_full_width()),
+            tool: selection.tool.filter(|_| has_tool),
             inspector: inspected.and_then(|pick| pick.name(selection.focus.as_ref())),
             why: Explanation::of(session),
             replay: session.replay().map(|replay| replay.premise().clone()),
@@ -95,36 +97,40 @@ impl Layers {
 }
 
 impl Session {
-    /// The open layers, the lowest first.
+    /// Whether a layer is open, even if something covers it.
+    pub fn is_open(&self, layer: Layer) -> bool {
+        let has_panel = |panel| self.selection.panels().any(|open| open == panel);
+        match layer {
+            Layer::Merge => self.has_merge(),
+            Layer::Enlarged => self.enlarged().is_some(),
+            Layer::Menu => has_panel(Panel::Tool(Tool::All)),
+            Layer::Tool => {
+                self.selection.tool.is_some_and(|tool| tool != Tool::All && !tool.is_full_width())
+            }
+            Layer::Inspector => has_panel(Panel::Inspector),
+            Layer::Why => has_panel(Panel::Why),
+            Layer::Replay => self.replay().is_some(),
+            Layer::Dialog => false,
+        }
+    }
+
+    /// The open layers of the current place, the lowest first. A gallery is a place without any.
     pub fn layers(&self) -> Vec<Layer> {
-        let selection = &self.selection;
-        if selection.tool.is_some_and(Tool::is_full_width) {
+        use Layer::*;
+        if self.selection.tool.is_some_and(|tool| tool.is_full_width()) {
             return Vec::new();
         }
-        let is_menu = selection.tool == Some(Tool::All);
-        let all = [
-            (Layer::Merge, self.has_merge()),
-            (Layer::Enlarged, self.enlarged().is_some()),
-            (Layer::Menu, is_menu),
-            (Layer::Tool, selection.tool.is_some() && !is_menu),
-            (Layer::Inspector, self.is_inspecting()),
-            (Layer::Why, selection.why.is_some()),
-            (Layer::Replay, self.replay().is_some()),
-        ];
-        all.into_iter().filter_map(|(layer, is_open)| is_open.then_some(layer)).collect()
+        let all = [Merge, Enlarged, Menu, Tool, Inspector, Why, Replay];
+        all.into_iter().filter(|layer| self.is_open(*layer)).collect()
     }
 
     /// Whether a merge is open and its siblings exist at the playhead. "Why?" moves the playhead, so
     /// while that is open, the moment at which it was asked counts instead.
     fn has_merge(&self) -> bool {
         let Some(merging) = &self.selection.merging else { return false };
-        let is_explaining = self.selection.why.is_some();
+        let is_explaining = self.is_open(Layer::Why);
         let moment = if is_explaining { self.selection.before_why.moment } else { self.playhead() };
         merging.is_due(&self.document.run.get().view_at(moment))
-    }
-
-    fn is_inspecting(&self) -> bool {
-        self.selection.panels().any(|panel| panel == Panel::Inspector)
     }
 
     fn enlarged(&self) -> Option<Enlarged> {
@@ -137,20 +143,18 @@ impl Session {
         }
     }
 
-    /// The state without a layer. What was typed into the merge stays.
-    pub(crate) fn without_layer(&self, layer: Layer) -> Session {
-        match layer {
-            Layer::Merge => self.reduce(Action::Merge(Merge::Close)),
-            Layer::Enlarged => self.reduce(Select::ShrinkView),
-            Layer::Menu | Layer::Tool => self.reduce(Select::Tool(None)),
-            Layer::Inspector if self.selection.panel() == Panel::Inspector => {
-                self.reduce(Select::Close)
-            }
-            Layer::Inspector => self.reduce(Select::Pick(None)),
-            Layer::Why => self.reduce(Select::CloseWhy),
-            Layer::Replay => self.reduce(Replaying::Close),
-            Layer::Dialog => self.clone(),
-        }
+    /// The action that closes a layer of the session. What was typed into the merge stays.
+    pub(crate) fn closing(&self, layer: Layer) -> Option<Action> {
+        Some(match layer {
+            Layer::Merge => Action::Merge(Merge::Close),
+            Layer::Enlarged => Select::ShrinkView.into(),
+            Layer::Menu | Layer::Tool => Select::Tool(None).into(),
+            Layer::Inspector if self.selection.panel() == Panel::Inspector => Select::Close.into(),
+            Layer::Inspector => Select::Pick(None).into(),
+            Layer::Why => Select::CloseWhy.into(),
+            Layer::Replay => Replaying::Close.into(),
+            Layer::Dialog => return None,
+        })
     }
 
     /// The state in which the layers that have closed since `before` are open again.
@@ -202,7 +206,7 @@ impl Session {
     fn simulate_both_to(&mut self, moment: Moment) {
         self.simulate_to(moment.time);
         if let Some(document) = self.document.synced(moment.time) {
-            self.document = document.into();
+            self.parts.document = document.into();
         }
     }
 
@@ -220,7 +224,7 @@ impl Session {
         }
         let focus = self.selection.focus.as_ref();
         let pick = layers.inspector.as_ref().and_then(|name| Pick::named(name, focus));
-        if pick.is_some() && !self.is_inspecting() {
+        if pick.is_some() && !self.is_open(Layer::Inspector) {
             self.select(Select::Pick(pick));
         }
     }
@@ -228,7 +232,7 @@ impl Session {
     fn reopen_merge(&mut self, read: RequestId, above: Option<&Explanation>) {
         // The siblings exist at the moment that the explanation returns to.
         if let Some(explanation) = above {
-            self.player.move_to(explanation.return_moment(&self.document.run));
+            self.parts.player.move_to(explanation.return_moment(&self.parts.document.run));
         }
         self.attempt(|session| session.merge(Merge::Open(read)));
     }

@@ -66,14 +66,14 @@ impl Session {
         })
     }
 
-    /// The state in which a document of Your work is presented from its start, given the action that
-    /// shows it. It is not opened for editing.
-    pub(crate) fn presenting(&self, id: &str, show: Action) -> Session {
-        let mut next = self.reduce(show).reduce(Playback::Rewind).marked_as_authored();
-        next.begin_lecture(Presenter::Teacher);
+    /// Presents a document of Your work from its start, given the action that shows it.
+    pub(super) fn present_stored(&mut self, id: &str, show: Action) {
         let before = self.reduce(Select::Tool(None)).snapshot();
-        next.presentation.set_return_to_work(id, before, self.trail.clone());
-        next.finish(self)
+        let trail = self.trail.clone();
+        *self = self.reduce(show).reduce(Playback::Rewind);
+        self.mark_as_authored();
+        self.begin_lecture(Presenter::Teacher);
+        self.parts.presentation.set_return_to_work(id, before, trail);
     }
 
     /// Begins to present the open lesson, the one that the open run's questions make, or that run.
@@ -96,14 +96,14 @@ impl Session {
         let start = self.open_questions(self.current_step().filter(|_| has_selection));
         if !self.document.is_lesson() {
             if !is_teacher || !self.document.has_own_text() {
-                self.notice = notice;
+                self.parts.notice = notice;
                 return;
             }
             self.continue_on_copy();
             self.document_mut().identity_mut().is_presented = true;
             self.trail.history = Rc::default();
         }
-        self.presentation.show(Lecture {
+        self.parts.presentation.show(Lecture {
             presenter: self.presenter_here(presenter),
             before,
             trail,
@@ -148,8 +148,8 @@ impl Session {
         let Some(lecture) = self.presentation.lecture().cloned() else { return };
         let step = self.document.study().map_or(0, |it| it.step);
         self.restore(&lecture.before);
-        (self.trail, self.notice) = (lecture.trail.clone(), None);
-        self.presentation.end();
+        (self.trail, self.parts.notice) = (lecture.trail.clone(), None);
+        self.parts.presentation.end();
         let own = self.document.followed_lesson().filter(|_| lecture.from_tool != Some(Tool::Work));
         if let Some(step) = own.and_then(|it| lecture::continuation(it, step)) {
             self.turn_to(step);
@@ -199,15 +199,15 @@ impl Session {
     fn show_slide(&mut self, (step, question): Position) {
         let Some(lecture) = self.presentation.lecture().cloned() else { return };
         let Some(study) = lecture.document.study() else { return };
-        self.document = lecture.document.clone();
-        self.presentation.set_solution(Vec::new());
+        self.parts.document = lecture.document.clone();
+        self.parts.presentation.set_solution(Vec::new());
         let Some(step) = self.deck().map(|it| it.permitted(step)) else { return };
         self.selection_mut().forget_events();
         if study.practice.is_none() {
             self.turn_to(step);
         }
         self.document_mut().change_study(&|it| (it.step, it.question) = (step, question));
-        (self.trail.history, self.notice) = Default::default();
+        (self.trail.history, self.parts.notice) = Default::default();
         let selection = self.selection_mut();
         selection.view = StepView::of(&study.lesson, step).tab_on_slide();
         (selection.enlarged, selection.tool, selection.merging) = (None, None, None);
@@ -232,18 +232,18 @@ impl Session {
                 let end = self.player.stop().map_or(self.playhead(), |stop| stop.end);
                 let stops = lecture::solution_stops(&self.document.run, goal, end);
                 self.play_solution_to(stops.first().copied());
-                self.presentation.set_solution(stops);
+                self.parts.presentation.set_solution(stops);
             }
             _ => {}
         }
-        (self.trail.history, self.notice) = Default::default();
+        (self.trail.history, self.parts.notice) = Default::default();
     }
 
     fn play_solution_to(&mut self, stop: Option<Moment>) {
         self.pause_at(self.playhead());
         if let Some(stop) = stop.filter(|stop| *stop > self.playhead()) {
             self.play_to(stop);
-            self.player.restart_caption(&self.document.run);
+            self.parts.player.restart_caption(&self.parts.document.run);
         }
     }
 

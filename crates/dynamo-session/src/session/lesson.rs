@@ -39,7 +39,7 @@ impl Session {
     pub(super) fn open_lesson(&mut self, study: Study, step: usize) {
         let study = if self.user.is_previewing { study.into_preview() } else { study };
         self.open(Saved::from(study.lesson.script_at(step)), Activity::Lesson(study));
-        self.notice = None;
+        self.parts.notice = None;
         let selection = self.selection_mut();
         (selection.tool, selection.view) = (None, None);
         self.turn_to(step);
@@ -66,7 +66,7 @@ impl Session {
         self.extend(run);
         if let Some(end) = end {
             self.play_to(end);
-            self.player.begin_click(&self.user.habits);
+            self.parts.player.begin_click(&self.user.habits);
         }
     }
 
@@ -257,7 +257,7 @@ impl Session {
 
     /// Changes the results of the open lesson, unless it is being presented.
     pub(super) fn grade(&mut self, change: &dyn Fn(&mut Results)) {
-        if let Some(study) = self.document.study().filter(|_| !self.is_lecture()) {
+        if let Some(study) = self.parts.document.study().filter(|_| !self.is_lecture()) {
             self.user.grades.change(study, change);
         }
     }
@@ -265,8 +265,8 @@ impl Session {
     /// Records the step, and a goal that has been reached.
     pub(super) fn follow_lesson(&mut self) {
         let counts = !self.is_lecture() || self.deck().is_some_and(|deck| deck.is_solved);
-        if let Some(study) = self.document.study().filter(|_| counts) {
-            self.user.grades.follow(study, &self.document.run, self.player.playhead());
+        if let Some(study) = self.parts.document.study().filter(|_| counts) {
+            self.user.grades.follow(study, &self.parts.document.run, self.parts.player.playhead());
         }
     }
 
@@ -304,7 +304,7 @@ impl Session {
         let script = Script::clone(problem.map_or(&study.lesson.script, |it| &it.script));
         let (activity, end) = (self.document.activity.clone(), Moment::end_of(script.horizon()));
         self.without_undo(|session| session.open(Saved::from(script), activity));
-        self.notice = None;
+        self.parts.notice = None;
         let selection = self.selection_mut();
         (selection.focus, selection.view) = problem.map(|it| (it.key.clone(), it.view)).unzip();
         self.pause_at(end);

@@ -122,7 +122,7 @@ impl Session {
         if !self.document.run.is_unloaded(moment) {
             return self.pause_at(moment);
         }
-        self.player.set_playing(false);
+        self.parts.player.set_playing(false);
         // A waiting command keeps the moment that it was given for.
         if !self.pending.loading.has_waiting_commands() {
             self.begin_loading(Some(moment), self.pending.loading.recorded());
@@ -143,7 +143,7 @@ impl Session {
             self.begin_loading(None, None);
         }
         if self.notice.as_ref().is_none_or(|notice| notice.percent.is_some()) {
-            self.notice = self.pending.loading.notice(&run);
+            self.parts.notice = self.pending.loading.notice(&run);
         }
     }
 
@@ -153,7 +153,8 @@ impl Session {
         }
         let run = &self.document.run;
         self.extend(run.clone().towards(run.horizon(), SLICE));
-        let due = self.pending.loading.take_due(&self.document.run, self.player.playhead());
+        let due =
+            self.pending.loading.take_due(&self.parts.document.run, self.parts.player.playhead());
         if let Some((bookmark, _)) = due {
             self.pause_at(bookmark);
         }

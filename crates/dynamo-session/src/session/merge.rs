@@ -7,7 +7,7 @@ use dynamo_merge::Draft;
 use dynamo_sim::script::OperationCommand;
 use dynamo_sim::{Command, Moment, View};
 
-use super::{Session, UserInput};
+use super::{Layer, Session, UserInput};
 use crate::commands::forms::PutOptions;
 use crate::commands::presets;
 use crate::merge::{Merging, put, reading};
@@ -121,7 +121,7 @@ impl Session {
     pub(super) fn follow_get_to_merge(&mut self) {
         let Some(get) = self.pending.get_to_merge.take() else { return };
         let (run, now) = (self.document.run.clone(), self.playhead());
-        if !run.is_same_run(&get.run) || now < get.start || self.selection.why.is_some() {
+        if !run.is_same_run(&get.run) || now < get.start || self.is_open(Layer::Why) {
             return;
         }
         if now < get.end {
@@ -140,11 +140,12 @@ impl Session {
         self.submit_all(presets::conflict(&view, &key, values.map(Some))?)
     }
 
-    /// Skips to where a conflict would begin, and returns the state there and the key.
-    pub fn conflict_start(&mut self) -> Option<(View, Key)> {
-        self.go_to_turn();
-        self.finish_step();
-        Some((self.view(), self.preset_key()?))
+    /// The state of the cluster where a conflict would begin, and the key.
+    pub fn conflict_start(&self) -> Option<(View, Key)> {
+        let mut ahead = self.clone();
+        ahead.go_to_turn();
+        ahead.finish_step();
+        Some((ahead.view(), ahead.preset_key()?))
     }
 
     /// Whether the table is open for the siblings of a get.
@@ -167,7 +168,7 @@ impl Session {
             return;
         };
         // The table shows the outcome of a put at the current time. Traffic is left running.
-        self.player.set_playing(self.player.is_playing() && self.is_live());
+        self.parts.player.set_playing(self.player.is_playing() && self.is_live());
         self.selection_mut().open_merge(merging);
     }
 }

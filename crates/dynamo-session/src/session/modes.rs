@@ -64,7 +64,7 @@ impl Session {
         if let Some(end) = ends.find(|ending| ending.moment > now).map(|ending| ending.moment)
             && steps.all()[steps.over(now)..].iter().all(|step| step.start > end)
         {
-            self.player.move_to(Moment::at(order::next_millisecond(end.time)));
+            self.parts.player.move_to(Moment::at(order::next_millisecond(end.time)));
         }
     }
 
@@ -74,8 +74,8 @@ impl Session {
         let Some(stop) = self.player.stop().cloned() else { return };
         let timeout = Moment::end_of(stop.end.time + self.view().settings.config.answer_within);
         let end = self.look_ahead(|run| Stop::unfinished(run, timeout)).end;
-        self.player.play_to(Stop { end, ..stop });
-        self.player.restart_caption(&self.document.run);
+        self.parts.player.play_to(Stop { end, ..stop });
+        self.parts.player.restart_caption(&self.parts.document.run);
     }
 
     /// Plays until periodic anti-entropy has repaired a difference, if it can.
@@ -86,7 +86,7 @@ impl Session {
         if will_repair && !self.is_live() && !self.player.is_free() {
             let stop =
                 self.look_ahead(|run| Stop::once(run, view.moment, &|view| pair.is_in_sync(view)));
-            self.player.play_to(stop);
+            self.parts.player.play_to(stop);
             self.present();
         }
     }

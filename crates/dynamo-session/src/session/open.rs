@@ -9,7 +9,7 @@ use dynamo_sim::history::{Bookmark, Saved};
 use dynamo_sim::{Moment, Script, Setup};
 
 use super::presentation::Presentation;
-use super::{Action, Pending, Session, User};
+use super::{Action, Parts, Pending, Session, Stored, User};
 use crate::course::outdated;
 use crate::course::study::Study;
 use crate::document::activity::Activity;
@@ -55,6 +55,12 @@ pub enum Navigate {
     Revisit(Handle),
     /// Returns from trying a lesson to its list of steps.
     EndTrial,
+    /// Opens the lesson that the open list of steps makes, as its author tries it.
+    Trial(Box<Study>),
+    /// Starts a new document as a list of steps.
+    NewLesson,
+    /// Ends the open lesson, and each later one, at its first graded task.
+    Preview,
 }
 
 impl Default for Session {
@@ -70,17 +76,20 @@ impl Session {
         let Saved { tree, shown, .. } = fresh(setup);
         let selection = Selection::opening(tree.trunk(), Bookmark::default(), None);
         let document = Document::open(tree, shown, Activity::Own, 0);
-        Session {
-            user: User::default(),
+        let parts = Parts {
             reminders: Reminders::default(),
-            trail: Trail::default(),
             presentation: Presentation::default(),
-            adding_to: None,
             player: Player::at(document.run.start().into()),
             document: Rc::new(document),
             selection: Rc::new(selection),
-            pending: Pending::default(),
             notice: None,
+        };
+        Session {
+            parts,
+            user: User::default(),
+            trail: Trail::default(),
+            adding_to: None,
+            pending: Pending::default(),
         }
     }
 
@@ -105,6 +114,9 @@ impl Session {
             Navigate::OwnRun => self.return_to_own(),
             Navigate::Revisit(handle) => self.revisit(handle),
             Navigate::EndTrial => self.end_trial(),
+            Navigate::Trial(study) => self.begin_trial(*study),
+            Navigate::NewLesson => self.begin_list(),
+            Navigate::Preview => self.begin_preview(),
         }
         Ok(())
     }
@@ -124,33 +136,30 @@ impl Session {
 
     /// The state after an initial action, which cannot be undone.
     pub fn begun_by(&self, action: impl Into<Action>) -> Session {
-        let mut next = self.reduce(action);
-        next.trail.history = Rc::default();
-        next
+        self.reduce(action).reduce(Stored::ForgetUndo)
     }
 
-    /// The state after a reload. If the URL asks for another run than the saved one, undo leads to
-    /// that run.
-    pub fn resumed(&self, saved: Saved, is_own: bool) -> Session {
-        let is_same = saved.tree == *self.document.tree && saved.shown == self.document.place;
-        let mut next = self.clone();
-        let activity = match self.document.activity {
+    /// Opens the run that was open before a reload.
+    pub(super) fn resume_stored(&mut self, saved: Saved, is_own: bool) {
+        let asked = self.document.clone();
+        let notice = self.notice.clone();
+        let is_asked_run = saved.tree == *asked.tree && saved.shown == asked.place;
+        let is_same = is_asked_run || asked.activity.chapter().is_some();
+        let activity = match asked.activity {
             _ if is_own => Activity::Own,
             Activity::Example(example) => Activity::Example(example),
             _ => Activity::of(&saved),
         };
-        next.open(saved, activity);
-        let is_same = is_same || self.document.activity.chapter().is_some();
-        if is_same || self.notice.as_ref().is_some_and(|it| it.is_error) {
-            next.notice = self.notice.clone();
+        self.open(saved, activity);
+        if is_same || notice.as_ref().is_some_and(|it| it.is_error) {
+            self.parts.notice = notice;
         } else {
-            next.say("Your last run was restored.".to_string(), false);
+            self.say("Your last run was restored.".to_string(), false);
         }
         // An empty cluster is nothing to go back to.
-        if is_same || self.document.run.get().script().lines.is_empty() {
-            next.trail.history = Rc::default();
+        if is_same || asked.run.get().script().lines.is_empty() {
+            self.trail.history = Rc::default();
         }
-        next.finish(self)
     }
 
     /// Opens a cluster without commands. The key stays focused, so it is the next to be written.
@@ -221,7 +230,7 @@ impl Session {
         let mut selection =
             Selection::opening(&tree.script(shown), bookmark.unwrap_or_default(), mode);
         selection.keep_panels(&self.selection);
-        self.selection = Rc::new(selection);
+        self.parts.selection = Rc::new(selection);
         self.set_document(
             Document::open(tree, shown, activity, self.user.opened),
             Player::default(),

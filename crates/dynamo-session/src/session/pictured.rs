@@ -48,7 +48,7 @@ impl Session {
             self.simulate_to(now);
         }
         if let Some(document) = self.document.synced(now) {
-            self.document = document.into();
+            self.parts.document = document.into();
         }
     }
 }

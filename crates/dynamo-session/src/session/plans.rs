@@ -17,12 +17,8 @@ use crate::trace::stops::Stop;
 const ON_A_COPY: &str = "This demonstration runs on a copy. Undo returns to your document.";
 
 impl Session {
-    /// The state after the last command of the run and its results, where a [`Plan`] begins.
-    pub fn at_end(&self) -> Session {
-        self.changed(Session::go_to_end)
-    }
-
-    fn go_to_end(&mut self) {
+    /// Goes past the last command of the run and its results, where a [`Plan`] begins.
+    pub(super) fn go_to_end(&mut self) {
         self.close_why();
         self.skip_to_result();
         let last = self.after_last_command();
@@ -51,7 +47,7 @@ impl Session {
         self.add(plan.commands.clone())?;
         self.document_mut().identity_mut().is_work &= !is_copy;
         self.simulate_to(plan.end.time);
-        self.player.play_to(Stop::at(plan.end));
+        self.parts.player.play_to(Stop::at(plan.end));
         self.present();
         Ok(())
     }
@@ -69,9 +65,9 @@ impl Session {
         self.delay_later_steps(later, &old)?;
         if !self.is_live() {
             let stop = self.look_ahead(|run| Stop::result(run, end, awaited));
-            self.player.play_to(stop);
+            self.parts.player.play_to(stop);
         }
-        self.player.set_playing(true);
+        self.parts.player.set_playing(true);
         self.present();
         Ok(())
     }

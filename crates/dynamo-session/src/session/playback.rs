@@ -72,10 +72,10 @@ impl Session {
             Playback::Rewind if self.deck().is_some() => self.open_slide((0, 0), Phase::Start),
             Playback::Rewind => self.pause_at(Moment::default()),
             Playback::Toggle if !was_playing => self.play(),
-            Playback::Toggle | Playback::Pause => self.player.set_playing(false),
+            Playback::Toggle | Playback::Pause => self.parts.player.set_playing(false),
             Playback::Speed(speed) => self.user.habits.speed = speed,
             Playback::RunUntil(condition) => {
-                self.player.set_playing(false);
+                self.parts.player.set_playing(false);
                 self.look(Search::new(condition, self.pictured_run(), self.playhead()));
             }
         }
@@ -84,22 +84,14 @@ impl Session {
     pub(super) fn follow_clock(&mut self, action: Clock) {
         match action {
             Clock::Tick(millis) if self.player.is_lagging() => {
-                self.player.reduce_lag(&self.document.run, millis)
+                self.parts.player.reduce_lag(&self.parts.document.run, millis)
             }
-            Clock::Still if self.player.is_lagging() => self.player.catch_up(),
+            Clock::Still if self.player.is_lagging() => self.parts.player.catch_up(),
             Clock::Tick(millis) => self.play_on(Some(millis)),
             Clock::Still => self.play_on(None),
             Clock::SearchOn => self.search_on(),
             Clock::LoadOn => self.load_on(),
         }
-    }
-
-    /// The state at exactly this moment, even if that is before the nodes have started.
-    pub fn paused_at(&self, moment: Moment) -> Session {
-        self.changed(|next| {
-            next.seek(moment);
-            next.player.set_playing(false);
-        })
     }
 
     /// Adopts a handle of the user's run or of its variant that has been simulated further.
@@ -129,12 +121,12 @@ impl Session {
         self.simulate_to(moment.time);
         // Only now is it known whether the run goes that far.
         let limit = self.pictured_run().limit();
-        self.player.jump(if limit < moment.time { Moment::at(limit) } else { moment });
+        self.parts.player.jump(if limit < moment.time { Moment::at(limit) } else { moment });
     }
 
     pub(super) fn pause_at(&mut self, moment: Moment) {
         self.seek(moment.max(self.document.run.start()));
-        self.player.set_playing(false);
+        self.parts.player.set_playing(false);
     }
 
     /// Whether the current moment is the last that can be played.
@@ -160,7 +152,7 @@ impl Session {
     /// Resumes an unfinished action up to its rest, or else lets time run.
     pub(super) fn play(&mut self) {
         if !self.play_step() && !self.is_at_limit() {
-            self.player.set_playing(true);
+            self.parts.player.set_playing(true);
         }
     }
 
@@ -179,12 +171,12 @@ impl Session {
         }
         let (watched, habits) = (&self.watched(), &mut self.user.habits);
         let run = match millis {
-            Some(millis) => self.player.tick(&self.document, habits, watched, millis),
-            None => self.player.still(&self.document, habits, watched),
+            Some(millis) => self.parts.player.tick(&self.parts.document, habits, watched, millis),
+            None => self.parts.player.still(&self.parts.document, habits, watched),
         };
         self.extend(run);
         self.settle();
-        self.player.release_caption();
+        self.parts.player.release_caption();
     }
 
     fn watched(&self) -> Watched {
@@ -193,7 +185,7 @@ impl Session {
 
     /// Keeps the schedule true of the run and of the mode.
     pub(super) fn follow_schedule(&mut self) {
-        self.player.prepare(&self.document, &self.user.habits, &self.watched());
+        self.parts.player.prepare(&self.parts.document, &self.user.habits, &self.watched());
     }
 
     fn show(&mut self, id: EventId, pick: Option<Pick>) {
@@ -201,14 +193,14 @@ impl Session {
         if let Some(moment) = moment {
             self.seek(moment);
         }
-        self.player.set_playing(false);
+        self.parts.player.set_playing(false);
         if pick.is_some() {
             self.selection_mut().mark(pick);
         }
     }
 
     pub(super) fn play_to(&mut self, moment: Moment) {
-        self.player.play_to(Stop::at(moment));
+        self.parts.player.play_to(Stop::at(moment));
     }
 
     /// A press during a step finishes it, so that a quick presenter skips nothing but the motion.
@@ -231,7 +223,7 @@ impl Session {
                 let end = stops::step(&run, step);
                 if self.playhead() < end {
                     self.play_to(end);
-                    self.player.restart_caption(&run);
+                    self.parts.player.restart_caption(&run);
                 }
             }
             (Way::Forward, None) => self.pause_at(Moment::at(run.horizon()).max(now)),
@@ -256,7 +248,7 @@ impl Session {
         let Some(search) = self.player.search() else { return };
         self.simulate_to(self.pictured_run().known_until() + Duration::micros(1));
         let reached = Moment::at(self.pictured_run().known_until().min(search.bound));
-        self.player.skip_to(reached);
+        self.parts.player.skip_to(reached);
         self.look(search);
     }
 
@@ -273,7 +265,7 @@ impl Session {
                 self.seek(Moment::at(time));
                 self.say(words::not_before(&search.condition, time), false);
             }
-            Progress::Unfinished(rest) => self.player.set_search(Some(rest)),
+            Progress::Unfinished(rest) => self.parts.player.set_search(Some(rest)),
         }
     }
 }

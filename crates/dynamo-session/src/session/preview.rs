@@ -1,15 +1,16 @@
 //! A learning platform's preview; see `course/study/preview.rs`.
 
-use super::{Navigate, Session};
+use std::rc::Rc;
+
+use super::Session;
 
 impl Session {
-    /// The state in which the open lesson, and each later one, ends at its first graded task.
-    pub fn previewed(&self) -> Session {
-        let mut next = self.clone();
-        next.user.is_previewing = true;
-        match self.document.study() {
-            Some(study) => next.begun_by(Navigate::Study(Box::new(study.clone()), study.step)),
-            None => next,
+    pub(super) fn begin_preview(&mut self) {
+        self.user.is_previewing = true;
+        if let Some(study) = self.document.study().cloned() {
+            let step = study.step;
+            self.open_lesson(study, step);
+            self.trail.history = Rc::default();
         }
     }
 }

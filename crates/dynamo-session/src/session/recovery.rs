@@ -35,9 +35,9 @@ impl Session {
         if !self.is_live() {
             let stop = self.look_ahead(|run| Stop::unfinished(run, end));
             end = stop.before_next_command(&self.document.run, end).end;
-            self.player.play_to(Stop::at(end));
+            self.parts.player.play_to(Stop::at(end));
         }
-        self.player.set_playing(true);
+        self.parts.player.set_playing(true);
         self.present();
         Ok(())
     }

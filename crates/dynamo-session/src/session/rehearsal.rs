@@ -64,7 +64,7 @@ impl Session {
         self.pause_at(start);
         self.play_to(copy.playhead());
         // As one action, these steps get fewer captions. Each still has its time to be read.
-        self.player.begin_click(&Habits::default());
+        self.parts.player.begin_click(&Habits::default());
         self.present();
         Ok(())
     }

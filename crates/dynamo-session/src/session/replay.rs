@@ -10,7 +10,7 @@ use dynamo_sim::history::{BranchTree, Saved};
 use dynamo_sim::trace::loads::has_workload;
 use dynamo_sim::{Moment, View};
 
-use super::{Action, Explain, Playback, Select, Session};
+use super::{Action, Explain, Layer, Playback, Select, Session};
 use crate::commands::what_if::choices::Choice;
 use crate::commands::what_if::{Offer, WhatIf};
 use crate::document::replay::{OpenReplay, Outcomes, ReplayVerdict, Replayed};
@@ -123,10 +123,10 @@ impl Session {
                 None => self.reopen_with(&premise),
             };
         }
-        if self.selection.why.is_none() {
+        if !self.is_open(Layer::Why) {
             self.skip_to_result();
         }
-        self.player.set_playing(false);
+        self.parts.player.set_playing(false);
         self.pending.replay = Some(Rc::new(OpenReplay::new(premise)));
         Ok(())
     }
@@ -173,7 +173,7 @@ impl Session {
         // Every branch would get the new setup, and with it other results.
         let needs_copy = !self.document.tree.branches().is_empty();
         self.continue_from(&replayed, self.playhead().max(replayed.end()), needs_copy);
-        self.player.set_playing(false);
+        self.parts.player.set_playing(false);
         self.selection_mut().tool = None;
     }
 
@@ -189,7 +189,7 @@ impl Session {
             let replayed = self.document.replayed(&premise)?;
             // No past result changes unseen.
             if !matches!(replayed.verdict(), ReplayVerdict::Same(_)) {
-                self.player.set_playing(false);
+                self.parts.player.set_playing(false);
                 self.pending.replay = Some(Rc::new(OpenReplay::of(replayed)));
                 return Ok(());
             }
@@ -229,7 +229,7 @@ impl Session {
             moment = moment.max(order::last_command(&self.document.run));
         }
         self.seek(moment);
-        self.player.set_playing(self.player.is_playing() && self.is_live());
+        self.parts.player.set_playing(self.player.is_playing() && self.is_live());
         if !notices.is_empty() {
             self.say(notices.join(" "), false);
         }

@@ -34,6 +34,8 @@ pub enum Select {
     Belief(Option<NodeId>),
     /// Shows a live view in place of the open tool.
     View(Tab),
+    /// Returns to the first view of the mode.
+    DefaultView,
     /// Shows a live view in the whole of a small window.
     WholeView(Tab),
     /// Gives the whole of a small window to the visible panel, or takes it back.
@@ -70,6 +72,7 @@ impl Session {
             Select::Topic(topic) => self.show_topic(topic),
             Select::Belief(node) => selection.view_from(node),
             Select::View(view) => selection.show_view(view),
+            Select::DefaultView => selection.view = None,
             Select::WholeView(view) => {
                 self.close_why();
                 self.selection_mut().show_view(view);
@@ -87,7 +90,7 @@ impl Session {
                 self.close_why();
                 self.selection_mut().open_tool(tool);
                 if tool.is_gallery() {
-                    self.player.set_playing(false);
+                    self.parts.player.set_playing(false);
                 }
             }
         }

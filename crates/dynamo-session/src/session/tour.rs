@@ -53,8 +53,9 @@ impl Session {
             }
             Touring::Continue(chapter, question) => {
                 self.enter(chapter);
-                if let Some(there) = self.before_question(&question) {
-                    *self = there.in_place_of(self);
+                if let Some(mut there) = self.before_question(&question) {
+                    there.take_place_of(self);
+                    *self = there;
                 }
             }
             Touring::Guide(chapter) => self.guide(chapter),
@@ -144,7 +145,7 @@ impl Session {
         self.skip_to_result();
         let Some(suggestion) = self.suggestion() else { return Ok(()) };
         // Time may have been running freely, but a step ends at its result.
-        self.player.set_playing(false);
+        self.parts.player.set_playing(false);
         let look = suggestion.look(self.selection.look());
         self.selection_mut().show(look);
         let asked = suggestion.prediction.zip(answer).map(|it| (it, self.view()));
@@ -204,7 +205,7 @@ impl Session {
         self.seek(self.after_last_command());
         let now = self.playhead();
         let stop = self.look_ahead(|run| Stop::resumed(run, now));
-        self.player.play_to(stop);
+        self.parts.player.play_to(stop);
     }
 
     /// Begins a chapter again with one more step, and makes that a single change to undo.

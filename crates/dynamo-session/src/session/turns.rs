@@ -59,13 +59,13 @@ impl Session {
 
     /// Goes to where a button applies.
     pub(super) fn go_to_turn(&mut self) {
-        self.player.catch_up();
+        self.parts.player.catch_up();
         if self.takes_turns() {
             // A later stage would take the focus from a key that the user has typed since.
             let selection = self.selection.clone();
             self.skip_to_result();
-            self.selection = selection;
-            self.player.release_caption();
+            self.parts.selection = selection;
+            self.parts.player.release_caption();
         }
     }
 
@@ -76,7 +76,7 @@ impl Session {
         } else if self.pending.rest.is_none() {
             let mut ahead = self.clone();
             ahead.go_to_turn();
-            let (moment, document) = (ahead.playhead(), ahead.document);
+            let (moment, document) = (ahead.playhead(), ahead.parts.document);
             self.pending.rest = Some(Rc::new(Rest { document, moment, view: OnceCell::new() }));
         }
     }
@@ -126,7 +126,12 @@ impl Session {
                 rest.caption(),
                 focus.as_ref(),
             );
-            next.player.lag_behind(&self.player, &rest.player, run, caption.unwrap_or_default());
+            next.parts.player.lag_behind(
+                &self.player,
+                &rest.player,
+                run,
+                caption.unwrap_or_default(),
+            );
         }
         *self = next;
         Ok(())

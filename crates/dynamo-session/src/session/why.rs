@@ -117,8 +117,8 @@ impl Session {
     }
 
     fn show_explained(&mut self, step: Option<usize>, moment: Moment) {
-        self.player.move_to(moment);
-        self.player.set_playing(false);
+        self.parts.player.move_to(moment);
+        self.parts.player.set_playing(false);
         if let Some(asked) = &mut self.selection_mut().why {
             (asked.step, asked.moment) = (step, moment);
         }
@@ -154,8 +154,8 @@ impl Session {
     pub(super) fn close_why(&mut self) {
         let BeforeWhy { moment, mode, was_live, focus } = self.selection.before_why.clone();
         if self.selection_mut().why.take().is_some_and(|asked| asked.moment == self.playhead()) {
-            self.player.move_to(moment);
-            self.player.set_playing(was_live || self.player.stop().is_some());
+            self.parts.player.move_to(moment);
+            self.parts.player.set_playing(was_live || self.player.stop().is_some());
             self.selection_mut().show_mode(mode);
             // A key that the user has chosen meanwhile stays.
             if let Some(FocusChange { own, explained }) = focus

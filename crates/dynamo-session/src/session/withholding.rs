@@ -1,6 +1,6 @@
 //! Keeps Present from showing an assigned answer for free. The deck decides what a slide withholds.
 
-use super::Session;
+use super::{Layer, Session};
 use crate::course::lecture::Presenter;
 use crate::course::paging::Phase;
 use crate::course::task::{GradedKind, GradedTask};
@@ -27,14 +27,13 @@ impl Session {
     /// show its solution.
     pub fn is_held_at_exercise(&self, of_window: Presenter) -> bool {
         self.presenter_here(of_window).may_be_graded()
-            && self.selection.why.is_none()
+            && !self.is_open(Layer::Why)
             && self.reading().is_before_solution()
     }
 
-    /// The same state, in which the open lesson is known to be the user's own.
-    pub(crate) fn marked_as_authored(mut self) -> Session {
+    /// Notes that the open lesson is the user's own.
+    pub(super) fn mark_as_authored(&mut self) {
         self.document_mut().identity_mut().has_source = true;
-        self
     }
 
     /// Gives every open task the result of "Show me", and reveals the slide if that was withheld.

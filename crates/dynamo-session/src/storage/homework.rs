@@ -28,7 +28,7 @@ use crate::course::hand_in::HandIn;
 use crate::course::results::Results;
 use crate::course::study::Study;
 use crate::document::Document;
-use crate::session::Session;
+use crate::session::{Session, Stored};
 use crate::storage::library::{Scope, Storage};
 use attempt::ATTEMPT;
 pub use attempt::{HomeworkAttempt, Note};
@@ -183,7 +183,7 @@ impl Homework {
         let mut stored_step = 1;
         if let Some(earlier) = stored.results(&study) {
             stored_step = earlier.step;
-            session = session.with_earlier_results(&study, earlier);
+            session = session.reduce(Stored::EarlierResults(study.id.clone(), Box::new(earlier)));
         }
         let results = session.results(&study);
         // Merely paging through a lesson stores nothing.

@@ -23,7 +23,7 @@ use dynamo_sim::history::{BranchTree, Place};
 use crate::course::study::Study;
 use crate::document::{Document, Handle};
 use crate::selection::tool::Tool;
-use crate::session::{Action, Navigate, Notice, Select, Session};
+use crate::session::{Action, Author, Navigate, Notice, Select, Session, Stored};
 use crate::storage::homework::Homework;
 use crate::storage::library::{
     Content, DocumentKind, DocumentStatus, Entry, Library, Scope, Version, is_untouched,
@@ -194,7 +194,8 @@ impl Workspace {
                 let latest =
                     self.library.get(&version.id).filter(|it| name.is_some() || !it.is_kept);
                 if latest.is_some_and(|it| it.revision != version.revision) {
-                    session = self.open(&session, &version.id).in_place_of(&session);
+                    let newer = self.open(&session, &version.id);
+                    session = newer.reduce(Stored::InPlaceOf(Box::new(session)));
                 }
             }
             (binding, _) => {
@@ -239,9 +240,9 @@ impl Workspace {
             session = self.warn(session);
         } else {
             self.warning = None;
-            session.notice.take_if(|it| it.text == UNSTORED);
+            session = without_notice(session, UNSTORED);
             if base.is_some_and(|it| it.id != version.id) {
-                session.say(FORKED.into(), true);
+                session = session.reduce(Action::Fail(FORKED.into()));
             }
         }
         self.keep_labels(&session, &version.id);
@@ -253,9 +254,10 @@ impl Workspace {
     /// An edit clears the notice, so the warning returns until it is dismissed for this document.
     fn warn(&mut self, mut session: Session) -> Session {
         match self.warning.as_ref().filter(|it| it.0 == session.handle()) {
-            Some((_, warning)) => session.notice = session.notice.or(warning.clone()),
+            Some((_, Some(warning))) => session = session.reduce(Stored::Warning(warning.clone())),
+            Some((_, None)) => {}
             None => {
-                session.say(UNSTORED.into(), true);
+                session = session.reduce(Action::Fail(UNSTORED.into()));
                 self.warning = Some((session.handle(), session.notice.clone()));
             }
         }
@@ -276,11 +278,11 @@ impl Workspace {
         let next = match entry.content() {
             Ok(Content::Run(saved)) => session
                 .reduce(Select::Tool(None))
-                .with_stored(*saved, entry.kind == DocumentKind::Own),
+                .reduce(Stored::Open { saved, is_own: entry.kind == DocumentKind::Own }),
             Ok(Content::Lesson(lesson)) => session
                 .reduce(Navigate::Study(Box::new(Study::custom(&entry.text, *lesson)), 0))
-                .into_work()
-                .with_author_warned(),
+                .reduce(Stored::MarkAsWork)
+                .reduce(Author::ShowWarnings),
             Err(why) => return session.reduce(unreadable(&why)),
         };
         self.bind(next.handle(), version, Work::of(&next.document), entry.is_kept);
@@ -293,7 +295,10 @@ impl Workspace {
             return session.reduce(Action::Fail(DELETED.into()));
         };
         match showing(&entry) {
-            Ok(show) => self.with_stored_labels(session.presenting(id, show), id),
+            Ok(show) => {
+                let present = Stored::Present { id: id.into(), show: Box::new(show) };
+                self.with_stored_labels(session.reduce(present), id)
+            }
             Err(why) => session.reduce(unreadable(&why)),
         }
     }
@@ -320,10 +325,11 @@ impl Workspace {
             (binding.work, binding.name, binding.version.revision) = (None, None, 0);
             handles.push(binding.handle);
         }
-        let mut next = handles.into_iter().fold(session.clone(), |next, it| next.without(it));
+        let mut next =
+            handles.into_iter().fold(session.clone(), |next, it| next.reduce(Stored::Deleted(it)));
         if !self.id(next.handle()).is_some_and(|it| self.library.is_unstored(it)) {
             self.warning = None;
-            next.notice.take_if(|it| it.text == UNSTORED);
+            next = without_notice(next, UNSTORED);
         }
         next
     }
@@ -347,6 +353,14 @@ fn showing(entry: &Entry) -> Result<Action, String> {
             Navigate::Study(Box::new(Study::custom(&entry.text, *lesson)), 0)
         }
     }))
+}
+
+/// Dismisses a warning that no longer holds.
+fn without_notice(session: Session, text: &str) -> Session {
+    match &session.notice {
+        Some(notice) if notice.text == text => session.reduce(Action::Quiet(notice.number)),
+        _ => session,
+    }
 }
 
 fn unreadable(why: &str) -> Action {

@@ -69,7 +69,7 @@ pub fn first_clicks(session: &Session) -> Session {
     // A replica that was behind already is shown until then.
     let (first, _) = shown(&session, Scope::Cluster);
     assert!(first.differs() || first.nodes == search.nodes);
-    assert_eq!(missed.reduce(Action::Undo).notice.unwrap().text, "Undone: Miss a write.");
+    assert_eq!(missed.reduce(Action::Undo).notice.clone().unwrap().text, "Undone: Miss a write.");
     assert!(search.levels.len() >= 2 && search.key == before.key);
     assert!(2 * search.exchange.unwrap().bytes() < search.bytes);
     assert!(are_equal(&compared, before.nodes));

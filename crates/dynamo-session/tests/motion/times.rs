@@ -1,7 +1,7 @@
 //! The limits of automatic playback hold in some cases beyond the tree of first clicks.
 
 use dynamo_core::NodeId;
-use dynamo_session::session::{Session, Touring};
+use dynamo_session::session::{Session, Stored, Touring};
 use dynamo_session::tour::chapter::Chapter;
 
 use crate::integration::driver::checks::times::{events, faults};
@@ -21,7 +21,8 @@ fn the_times_hold_with_two_faults_and_with_last_write_wins() {
         };
         let before = (earlier.iter())
             .fold(Session::default(), |session, click| after(&session, action(*click, &session)));
-        let newcomer = Session::default().with_stored(before.saved(), true);
+        let newcomer = Session::default()
+            .reduce(Stored::Open { saved: Box::new(before.saved()), is_own: true });
         let recording = Recording::of(&newcomer, action(last, &before));
         let faults = faults(&recording, &events(&newcomer, &recording.rest), true);
         assert!(faults.is_empty(), "{earlier:?}, {last:?}: {faults:?}");

@@ -102,7 +102,7 @@ fn default_traffic_lasts_five_minutes_and_says_when_it_reaches_the_limit() {
     let faulty = switched_on().reduce(Action::in_turn(Preset::CrashReplica));
     let end = faulty.reduce(Playback::Seek(Moment::at(Time(3_000_000_000))));
     assert!(end.playhead().time > Time(300_000_000), "{}", end.playhead());
-    assert!(end.notice.is_some_and(|it| it.text.contains("reached the limit")));
+    assert!(end.notice.clone().is_some_and(|it| it.text.contains("reached the limit")));
 }
 
 #[test]

@@ -168,7 +168,7 @@ fn captions_tell_what_explain_tells() {
 
 #[test]
 fn a_quorum_that_is_lowered_with_n_says_so() {
-    let notice = |n| clicked(&[PUT]).reduce(Action::in_turn(Preset::Replicas(n))).notice;
+    let notice = |n| clicked(&[PUT]).reduce(Action::in_turn(Preset::Replicas(n))).notice.clone();
     assert_eq!(notice(1).unwrap().text, "A quorum cannot exceed N, so it is lowered to 1, too.");
     assert!(notice(2).is_none());
 }
@@ -184,7 +184,7 @@ fn undo_names_steps_only_if_nothing_else_was_edited() {
     let session = clicked(&[PUT, "crash n3", "crash n4"]);
     let undone = |text: String| {
         let edited = session.reduce(Navigate::Edit(Box::new(text.parse().unwrap())));
-        edited.reduce(Action::Undo).notice.unwrap().text
+        edited.reduce(Action::Undo).notice.clone().unwrap().text
     };
     let text = script(&session);
     let shorter = text.lines().filter(|line| !line.ends_with("crash n3")).collect::<Vec<_>>();

@@ -67,7 +67,7 @@ fn a_get_that_returns_one_version_says_why() {
     let said = |session: &Session| {
         let pressed = after(session, remedy(session));
         assert_eq!(merged_key(&pressed), None);
-        pressed.notice.expect("a notice").text
+        pressed.notice.clone().expect("a notice").text
     };
     let clicks = [
         Action::in_turn(Preset::Partition),

@@ -109,7 +109,7 @@ fn the_notice_counts_every_caption_that_an_edit_leaves_without_its_step() {
     let session = clicked(&["crash n3", "c1 put basket a", "restart n3"]);
     assert_eq!(labels(&session), ["crash n3", "put", "hint", "restart n3", "handoff"]);
     let session = captioned(&captioned(&session, 2, "Kept."), 4, "Home.");
-    let notice = session.with_commands(0, &[]).unwrap().notice.unwrap().text;
+    let notice = session.with_commands(0, &[]).unwrap().notice.clone().unwrap().text;
     assert!(notice.contains("2 steps with a text no longer happen"), "{notice}");
 }
 
@@ -140,7 +140,8 @@ fn a_title_reaches_links_and_files_also_from_a_branch() {
 #[test]
 fn swapped_lines_of_a_script_get_a_notice() {
     let session = opened("dynamo 1\nsetup nodes=5\nat 1s crash n1\nat 2s crash n2");
-    let edit = |text: &str| session.reduce(Navigate::Edit(Box::new(text.parse().unwrap()))).notice;
+    let edit =
+        |text: &str| session.reduce(Navigate::Edit(Box::new(text.parse().unwrap()))).notice.clone();
     assert!(
         edit("dynamo 1\nsetup nodes=5\nat 2s crash n2\nat 1s crash n1")
             .unwrap()

@@ -9,7 +9,7 @@ use dynamo_session::course::slide::{Slide, kind};
 use dynamo_session::course::study::{Reader, Study};
 use dynamo_session::course::task::Practice;
 use dynamo_session::files::opening;
-use dynamo_session::session::{Action, Branching, Navigate, Playback, Presenting, Session};
+use dynamo_session::session::{Action, Author, Branching, Navigate, Playback, Presenting, Session};
 use dynamo_session::shown::cover;
 use dynamo_session::trace::order::Way;
 use dynamo_sim::history::Place;
@@ -56,7 +56,9 @@ fn all() -> impl Iterator<Item = Study> {
 
 /// The lesson as its author reads it.
 fn reading(study: &Study, step: usize) -> Session {
-    Session::default().reduce(Navigate::Study(Box::new(study.clone()), step)).with_author_warned()
+    Session::default()
+        .reduce(Navigate::Study(Box::new(study.clone()), step))
+        .reduce(Author::ShowWarnings)
 }
 
 /// The state before the first press and after each one.

@@ -5,7 +5,7 @@ use dynamo_session::commands::presets::Preset;
 use dynamo_session::course::outline::StepRole;
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::selection::topic::Topic;
-use dynamo_session::session::{Action, Playback, Select, Session, UserInput};
+use dynamo_session::session::{Action, Author, Playback, Select, Session, UserInput};
 use dynamo_session::shown::{exercise, rings};
 use dynamo_session::{address, files};
 
@@ -36,7 +36,7 @@ fn a_write_that_is_missed_after_the_last_step_of_a_repair_stays_missed() {
     let repaired = merkle(&Session::default(), &[AddKeys, MissWrite, Compare]);
     let last = labels(&repaired).len() - 1;
     let selected = repaired.reduce(Playback::GoTo(0)).reduce(Playback::GoTo(last));
-    for session in [selected.adding_steps(Some(last)), selected] {
+    for session in [selected.reduce(Author::AddSteps(Some(last))), selected] {
         let missed = merkle(&session, &[MissWrite]);
         assert_eq!(missed.document.run.index().steps.repairs().len(), 1);
     }

@@ -262,7 +262,9 @@ fn under_traffic_no_fault_is_left_out() {
     assert!(!asked.answer.faults().is_empty() && asked.offers().is_empty());
     let refused = asked.replay(&WhatIf::without(vec![0], None));
     assert_eq!(script(&refused), script(&asked.session));
-    assert!(refused.replay().is_none() && refused.notice.is_some_and(|notice| notice.is_error));
+    assert!(
+        refused.replay().is_none() && refused.notice.clone().is_some_and(|notice| notice.is_error)
+    );
 }
 
 #[test]

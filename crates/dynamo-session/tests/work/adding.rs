@@ -4,7 +4,9 @@ use dynamo_core::wire;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::course::predicted::Predicted;
 use dynamo_session::selection::tool::Tool;
-use dynamo_session::session::{Action, Branching, Navigate, Playback, Select, Session, UserInput};
+use dynamo_session::session::{
+    Action, Author, Branching, Navigate, Playback, Select, Session, UserInput,
+};
 use dynamo_session::storage::library::{Scope, Storage};
 use dynamo_session::storage::workspace::Arrival;
 use dynamo_sim::history::Place;
@@ -16,7 +18,7 @@ use crate::integration::driver::{labels, script};
 const DONE: Select = Select::Tool(Some(Tool::Steps));
 
 fn add_after(tab: &mut Tab, step: usize) -> &mut Tab {
-    tab.change(|session| session.adding_steps(Some(step - 1)))
+    tab.change(|session| session.reduce(Author::AddSteps(Some(step - 1))))
 }
 
 #[test]
@@ -59,7 +61,7 @@ fn the_other_branches_stay_as_they_are() {
 
 #[test]
 fn the_list_a_presentation_a_trial_and_another_document_end_it() {
-    let adding = week().session.adding_steps(Some(0));
+    let adding = week().session.reduce(Author::AddSteps(Some(0)));
     let ended: [Session; 4] = [
         adding.reduce(DONE),
         adding.reduce(PRESENT),
@@ -95,7 +97,7 @@ fn a_stored_caption_raises_a_reminder_only_if_its_result_has_changed() {
         let unchecked = tab.reload(Arrival::Reload).session.unchecked_answers();
         assert_eq!(unchecked.len(), reminders, "{before}");
         for answer in &unchecked {
-            tab.change(|session| session.with_answer_checked(answer));
+            tab.change(|session| session.reduce(Author::ConfirmAnswer(Box::new(answer.clone()))));
         }
         assert_eq!(tab.reload(Arrival::Reload).session.unchecked_answers(), []);
     }
@@ -113,7 +115,9 @@ fn an_answer_stays_unchecked_until_its_author_says_so() {
     }
     assert_eq!(tab.another().open(&id).session.unchecked_answers().len(), 1);
     let marked = tab.reload(Arrival::Reload).session.clone();
-    tab.change(|session| session.with_answer_checked(&marked.unchecked_answers()[0]));
+    tab.change(|session| {
+        session.reduce(Author::ConfirmAnswer(Box::new(marked.unchecked_answers()[0].clone())))
+    });
     assert_eq!(tab.reload(Arrival::Reload).session.unchecked_answers(), []);
     assert_eq!((tab.session.text(), tab.session.markdown()), (marked.text(), marked.markdown()));
 }

@@ -5,7 +5,7 @@ use dynamo_session::address;
 use dynamo_session::course::progress::lessons;
 use dynamo_session::course::results::Results;
 use dynamo_session::course::study::Reader;
-use dynamo_session::session::{Action, Playback, Session};
+use dynamo_session::session::{Action, Author, Playback, Session};
 use dynamo_session::storage::homework::Note;
 use dynamo_session::storage::workspace::Arrival;
 use dynamo_sim::history::Place;
@@ -122,7 +122,7 @@ fn an_old_link_keeps_its_attempt_after_the_teachers_edit() {
     let link = address::fragment(&teacher.session.trial().expect("a lesson")).expect("a link");
     let mut tab = teacher.another();
     tab.follow(&link).act(Action::Read(Reader::Turns(6))).command(SOLUTION[0]);
-    teacher.change(|session| session.adding_steps(Some(0))).command("c1 get ledger");
+    teacher.change(|session| session.reduce(Author::AddSteps(Some(0)))).command("c1 get ledger");
     tab.reload(Arrival::Reload).command(SOLUTION[1]).command(SOLUTION[2]);
     assert_eq!(results(&tab).right, [7]);
 }

@@ -132,7 +132,7 @@ fn files_of_earlier_releases_open_as_before() {
         // With its mark, a file would open for editing.
         let text = file::unmarked(&sample.text).unwrap_or(&sample.text);
         let mut tab = Tab::first();
-        let before = tab.session.reduce(opening(text).unwrap()).document;
+        let before = tab.session.reduce(opening(text).unwrap()).document.clone();
         let now = tab.open_file(text).session.document.clone();
         assert_eq!(
             (&now.tree, &now.activity, tab.list()),

@@ -3,7 +3,7 @@
 use dynamo_core::Key;
 use dynamo_explain::phrases::Names;
 use dynamo_session::course::lecture::Presenter;
-use dynamo_session::session::{Action, Navigate, Playback, Presenting, Session};
+use dynamo_session::session::{Action, Jump, Navigate, Playback, Presenting, Session};
 use dynamo_session::storage::workspace::Arrival;
 
 use super::browser::Tab;
@@ -14,7 +14,7 @@ const FIGURE_3: &str = "#open=figure-3";
 /// The names of the versions of `basket`.
 fn names(session: &Session) -> String {
     let run = &session.document.run;
-    let view = run.get().view_at(session.at_end().playhead());
+    let view = run.get().view_at(session.reduce(Jump::ToEnd).playhead());
     let puts = run.index().puts(Some(&Key::new("basket").unwrap())).iter().enumerate();
     puts.map(|(number, put)| Names::of(&view).version(*put, number)).collect::<Vec<_>>().join(" ")
 }
@@ -45,7 +45,7 @@ fn typed_values_that_look_like_labels_keep_their_letters() {
 #[test]
 fn a_copy_of_figure_3_keeps_its_labels_after_another_value() {
     let mut tab = Tab::first();
-    tab.follow(FIGURE_3).change(Session::at_end).command(PUT).title("Week 5");
+    tab.follow(FIGURE_3).act(Jump::ToEnd).command(PUT).title("Week 5");
     let expected = "D1 D2 D3 D4 D5 D6";
     assert_eq!(names(&tab.session), expected);
     assert_eq!(names(&tab.reload(Arrival::Reload).session), expected);

@@ -8,7 +8,7 @@ use dynamo_core::{Key, Value};
 use dynamo_lab::risks::{Demonstration, Risk, demonstrate};
 use dynamo_session::commands::plan::Plan;
 use dynamo_session::files;
-use dynamo_session::session::{Action, Session, UserInput};
+use dynamo_session::session::{Action, Jump, Session, UserInput};
 use dynamo_session::storage::homework::{Homework, Setting};
 use dynamo_session::storage::library::{Library, Listed, Scope, Storage};
 use dynamo_session::storage::workspace::{Arrival, Workspace, file};
@@ -86,7 +86,7 @@ impl Storage for Fake {
 
 /// What "Show me" does in "What can go wrong?".
 pub fn show_me(session: &Session, risk: Risk) -> Option<Action> {
-    let (end, key) = (session.at_end(), Key::new("basket").ok()?);
+    let (end, key) = (session.reduce(Jump::ToEnd), Key::new("basket").ok()?);
     let values = [Value::new("jam").ok()?, Value::new("rye").ok()?];
     let Demonstration { commands, end } =
         demonstrate(&end.document.run.get(), end.playhead(), risk, &key, &values)?;

@@ -4,7 +4,7 @@ use dynamo_session::course::hand_in::code;
 use dynamo_session::course::results::Results;
 use dynamo_session::course::study::Reader;
 use dynamo_session::document::route::Route;
-use dynamo_session::session::{Action, Session};
+use dynamo_session::session::{Action, Jump};
 use dynamo_session::storage::library::{Scope, Storage};
 use dynamo_session::storage::workspace::Arrival;
 
@@ -80,7 +80,7 @@ fn its_link_plays_the_students_run_and_earns_its_viewer_nothing() {
     assert_eq!(teacher.session.playhead(), study.begins(study.step));
     let commands = |tab: &Tab| tab.session.document.run.get().script().without_comments().lines;
     assert_eq!(commands(&teacher), commands(&tab), "{}", script(&teacher.session));
-    assert!(!teacher.change(Session::at_end).session.results(&study).has_work());
+    assert!(!teacher.act(Jump::ToEnd).session.results(&study).has_work());
 }
 
 #[test]

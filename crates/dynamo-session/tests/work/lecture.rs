@@ -6,7 +6,7 @@ use dynamo_session::course::results::Results;
 use dynamo_session::course::study::{Reader, Study};
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{
-    Action, Branching, Clock, Navigate, Playback, Presenting, Session, UserInput,
+    Action, Author, Branching, Clock, Navigate, Playback, Presenting, Session, UserInput,
 };
 use dynamo_session::shown::ring_data::{Frame, RingData};
 use dynamo_session::trace::order::Way;
@@ -226,7 +226,10 @@ fn an_answer_has_to_be_checked_only_while_its_step_has_another_result() {
         assert!(
             edited.notice.as_ref().is_some_and(|notice| notice.text.contains("Check the answer"))
         );
-        assert_eq!(edited.with_answer_checked(changed).unchecked_answers(), []);
+        assert_eq!(
+            edited.reduce(Author::ConfirmAnswer(Box::new(changed.clone()))).unchecked_answers(),
+            []
+        );
         assert_eq!(edited.reduce(Action::Undo).unchecked_answers(), []);
     }
     assert_eq!(crashed.reduce(Branching::Switch(Place::Trunk)).unchecked_answers(), []);

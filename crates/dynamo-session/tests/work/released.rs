@@ -39,7 +39,8 @@ fn questions_and_results_keep_their_reminders() {
 #[test]
 fn links_compare_their_run_with_each_kind_of_variant() {
     let compared = |hash: &str| {
-        let document = with_options(Tab::first().follow(hash).session.clone(), hash).document;
+        let document =
+            with_options(Tab::first().follow(hash).session.clone(), hash).document.clone();
         let script = Link::read(hash).unwrap().unwrap().script;
         let other = document.comparison.as_ref().expect("a comparison");
         let variant = other.variant.expect("a variant");
@@ -65,7 +66,7 @@ fn links_compare_their_run_with_each_kind_of_variant() {
 #[test]
 fn stored_branches_can_be_compared_again() {
     let session = reloaded(&sample("73df82c/browser/branch-comparison.json").parse());
-    let document = session.reduce(Branching::Compare(Place::Trunk)).document;
+    let document = session.reduce(Branching::Compare(Place::Trunk)).document.clone();
     let original = &document.comparison.as_ref().expect("a comparison").run;
     let [original, branch] = [original, &document.run].map(|run| run.get().script().lines.clone());
     assert_eq!((&original[..], branch.len()), (&branch[..1], 3));

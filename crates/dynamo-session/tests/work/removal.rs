@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use dynamo_session::selection::tool::Tool;
-use dynamo_session::session::{Action, Navigate, Select};
+use dynamo_session::session::{Action, Author, Navigate, Select};
 use dynamo_session::storage::library::{DocumentStatus, Scope, Storage};
 use dynamo_session::storage::workspace::UNSTORED;
 
@@ -32,7 +32,7 @@ fn annotate(tab: &Tab) -> String {
 #[test]
 fn a_deleted_document_takes_only_its_own_keys_and_undo_returns_them() {
     let mut tab = week();
-    tab.change(|session| session.adding_steps(Some(1))).command("crash n2");
+    tab.change(|session| session.reduce(Author::AddSteps(Some(1)))).command("crash n2");
     let id = annotate(&tab);
     let copy = annotate(tab.another().follow("#open=the-write-that-survives").command(PUT));
     for (id, other, kinds) in

@@ -3,7 +3,7 @@
 use dynamo_core::wire;
 use dynamo_session::course::lecture::Presenter;
 use dynamo_session::document::unapplied::StepEdit;
-use dynamo_session::session::{Action, Branching, Navigate, Playback, Presenting, Session};
+use dynamo_session::session::{Action, Author, Branching, Navigate, Playback, Presenting, Session};
 use dynamo_session::storage::library::{Scope, Storage};
 use dynamo_session::storage::workspace::Arrival;
 use dynamo_session::trace::order::Way;
@@ -20,11 +20,11 @@ const NONE: [&str; 0] = [];
 impl Tab {
     fn type_in_step(&mut self, step: usize, text: &str) -> &mut Tab {
         let edit = StepEdit { text: text.into(), is_value: false };
-        self.change(|it| it.with_step_edit(step, Some(edit)))
+        self.change(|it| it.reduce(Author::Type(step, Some(edit))))
     }
 
     fn discard_edit(&mut self, step: usize) -> &mut Tab {
-        self.change(|it| it.with_step_edit(step, None))
+        self.change(|it| it.reduce(Author::Type(step, None)))
     }
 
     fn apply_to_step(&mut self, step: usize, line: &str) -> &mut Tab {
@@ -112,7 +112,9 @@ fn applying_or_discarding_it_ends_it() {
 #[test]
 fn it_follows_inserted_steps_and_an_edited_script() {
     let mut tab = with_equal_steps();
-    tab.type_in_step(2, "crsh").change(|it| it.adding_steps(Some(0))).command("c1 get basket");
+    tab.type_in_step(2, "crsh")
+        .change(|it| it.reduce(Author::AddSteps(Some(0))))
+        .command("c1 get basket");
     assert_eq!(tab.kept_edits(), ["3 crsh"]);
     let script = tab.session.document.tree.trunk().to_string();
     let (before, after) = script.split_once("\nat ").unwrap();

@@ -5,7 +5,7 @@ use dynamo_lessons::Tab;
 use dynamo_session::host::figure::is_unplayed;
 use dynamo_session::selection::panel::Panel;
 use dynamo_session::selection::topic::Topic;
-use dynamo_session::session::Session;
+use dynamo_session::session::{Layer, Session};
 use dynamo_session::shown::Shown;
 
 use super::fit::{Fit, is_exercise};
@@ -160,7 +160,7 @@ impl Situation<'_> {
             is_staged: false,
             tool: if surface.commands { selection.tool } else { None },
             panel: if has_panel { selection.panel() } else { Panel::View },
-            has_replay: session.replay().is_some(),
+            has_replay: session.is_open(Layer::Replay),
             fills_window: space.is_narrow && selection.fills_window(),
             more: Some(self.more()),
         }

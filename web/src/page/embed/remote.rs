@@ -6,7 +6,7 @@ use std::rc::Rc;
 use dynamo_session::host::figure::{self, ScriptError};
 use dynamo_session::host::queue::{Next, Queue};
 use dynamo_session::host::{self, Reported};
-use dynamo_session::session::Playback;
+use dynamo_session::session::{Jump, Playback};
 use gloo_timers::callback::Timeout;
 use js_sys::Array;
 use wasm_bindgen::JsValue;
@@ -232,7 +232,7 @@ impl Remote {
         if !session.player.is_playing() {
             self.is_acting.set(false);
         } else if !is_visible && self.is_acting.take() {
-            self.dispatch.replace(session.at_result());
+            self.dispatch.dispatch(Jump::ToResult);
         }
         loop {
             let session = self.dispatch.session();

@@ -2,7 +2,7 @@
 
 use dynamo_lessons::Tab;
 use dynamo_session::selection::tool::Tool;
-use dynamo_session::session::Session;
+use dynamo_session::session::{Layer, Session};
 use dynamo_session::shown::Shown;
 
 use crate::page::regions::{Desk, Part, Regions, Room, Wanted};
@@ -98,7 +98,7 @@ fn wanted(session: &Session, shown: &Shown, room: Room) -> Wanted {
         is_staged,
         tool,
         panel: selection.panel(),
-        has_replay: session.replay().is_some(),
+        has_replay: session.is_open(Layer::Replay),
         fills_window: room == Room::Compact && selection.fills_window(),
         more: None,
     }

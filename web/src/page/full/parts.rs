@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use dynamo_lessons::Tab;
 use dynamo_session::selection::panel::Panel;
-use dynamo_session::session::Session;
+use dynamo_session::session::{Layer, Session};
 use dynamo_session::shown::Shown;
 
 use super::layout::Layout;
@@ -44,7 +44,7 @@ impl Drawing<'_> {
         let has_menu = surface.modes && !layout.is_wide() && layout.regions.is_timed();
         let mode_menu = has_menu.then(|| session.selection.topic());
         let editing = dispatch.workspace().editing(session.handle()).map(String::from);
-        let is_explaining = session.selection.why.is_some() || session.replay().is_some();
+        let is_explaining = session.is_open(Layer::Why) || session.is_open(Layer::Replay);
         let has_finding = is_explaining && session.offers().controls;
         let title = if self.is_presented_run() { session.document.title() } else { None };
         html! {

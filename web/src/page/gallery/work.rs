@@ -1,6 +1,6 @@
 //! "Your work": the list of the user's documents.
 
-use dynamo_session::session::Session;
+use dynamo_session::session::{Author, Navigate, Session};
 use dynamo_session::storage::library::{DocumentKind, DocumentStatus, Listed};
 use dynamo_session::storage::workspace::Workspace;
 use dynamo_sim::english;
@@ -22,7 +22,7 @@ const FIRST_ROWS: usize = 20;
 const MORE_ROWS: usize = 50;
 
 pub(super) fn create_lesson(dispatch: &Dispatch) {
-    dispatch.replace(dispatch.session().with_new_lesson());
+    dispatch.dispatch(Navigate::NewLesson);
 }
 
 /// The documents with a text of the user's, and then the untitled runs.
@@ -136,7 +136,8 @@ fn open_draft(dispatch: &Dispatch, Listed { id, .. }: &Listed) {
 }
 
 fn open(dispatch: &Dispatch, Listed { id, .. }: &Listed) {
-    dispatch.change(&|workspace, session| workspace.open(session, id).with_questions_shown());
+    dispatch
+        .change(&|workspace, session| workspace.open(session, id).reduce(Author::ShowQuestions));
 }
 
 fn present(dispatch: &Dispatch, Listed { id, .. }: &Listed) {

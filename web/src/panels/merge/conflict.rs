@@ -4,7 +4,7 @@ use dynamo_core::Value;
 use dynamo_merge::value_too_long;
 use dynamo_session::commands::conflict::conflicting_values;
 use dynamo_session::commands::presets::Preset;
-use dynamo_session::session::{Action, Session, UserInput};
+use dynamo_session::session::{Action, UserInput};
 
 use crate::kit::dialog::Dialog;
 use crate::kit::fields::{Field, on_submit, on_type};
@@ -31,8 +31,7 @@ pub(crate) fn CreateConflict(props: &CreateConflictProps) -> Html {
 }
 
 fn propose(dispatch: &Dispatch) {
-    let mut session = Session::clone(&dispatch.session());
-    let Some((view, key)) = session.conflict_start() else { return };
+    let Some((view, key)) = dispatch.session().conflict_start() else { return };
     // If no conflict can arise, nobody should have to type first.
     if let Err(why) = Preset::Conflict.stages(&view, &key) {
         return dispatch.dispatch(Action::Fail(why));

@@ -1,6 +1,7 @@
 //! The part of Share that builds an embed: its options, its code and a preview.
 
 use dynamo_session::selection::topic::Topic;
+use dynamo_session::session::Author;
 use gloo_timers::callback::Timeout;
 
 use super::choices::choices;
@@ -94,8 +95,11 @@ fn use_texts(
         if is_run {
             // The page's name stands in for a missing title.
             let title = if next.title == "Dynamo Playground" { "" } else { &next.title };
-            let session = dispatch.session();
-            dispatch.replace(session.with_title(title, &next.description, has_typed.replace(true)));
+            dispatch.dispatch(Author::Title {
+                title: title.into(),
+                description: next.description.clone(),
+                continues: has_typed.replace(true),
+            });
         } else {
             dispatch.dialogs().edit_embed_texts(proposed.clone(), texts_of(&next));
         }

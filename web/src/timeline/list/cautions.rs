@@ -1,9 +1,7 @@
 //! What an author must not overlook in the list: that it shows a branch, and an answer to check.
 
-use std::rc::Rc;
-
 use dynamo_session::course::predicted::Predicted;
-use dynamo_session::session::{Branching, Session};
+use dynamo_session::session::{Author, Branching, Session};
 use dynamo_sim::history::Place;
 use yew::prelude::*;
 
@@ -17,7 +15,7 @@ pub(crate) fn branch(fields: &Fields, session: &Session) -> Html {
     let Some(branch) = session.document.tree.branch(session.document.place) else {
         return html! {};
     };
-    let back = Rc::new(|session: &Session| session.reduce(Branching::Switch(Place::Trunk)));
+    let back = Branching::Switch(Place::Trunk).into();
     html! {
         <p class="steps-branch">
             <span>{ "Branch " }<b>{ &branch.name }</b></span>
@@ -28,15 +26,16 @@ pub(crate) fn branch(fields: &Fields, session: &Session) -> Html {
 
 /// The new result of a predicted step. `on_checked` renders the list, whose script stays the same.
 pub(crate) fn answer(fields: &Fields, predicted: &Predicted, on_checked: Callback<()>) -> Html {
-    let checked = predicted.clone();
-    let confirm = Rc::new(move |session: &Session| {
+    let confirm = Author::ConfirmAnswer(Box::new(predicted.clone()));
+    let fields = fields.focusing(FOCUS);
+    let onclick = move |_| {
         on_checked.emit(());
-        session.with_answer_checked(&checked)
-    });
+        fields.apply(confirm.clone());
+    };
     html! {
         <div class="work-warning">
             <p><b>{ "Check the answer." }</b>{ " After an edit, this step ends differently. " }{ &predicted.caption }</p>
-            { fields.focusing(FOCUS).button("I have checked it", "link", confirm) }
+            <button type="button" class="link" {onclick}>{ "I have checked it" }</button>
         </div>
     }
 }

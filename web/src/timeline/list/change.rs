@@ -5,6 +5,7 @@ use dynamo_session::document::Handle;
 use dynamo_session::document::step_ids::StepId;
 use dynamo_session::selection::look::Look;
 use dynamo_session::selection::topic::Topic;
+use dynamo_session::session::Author;
 use dynamo_sim::Command;
 use yew::prelude::*;
 
@@ -54,9 +55,9 @@ fn use_commands_field(props: &ChangeProps) -> (Html, bool) {
                 return;
             }
             let commands = draft.read(&setup);
-            match commands.and_then(|commands| dispatch.session().with_commands(index, &commands)) {
-                Ok(session) => dispatch.replace(session),
-                Err(error) => on_change.emit(Some(Draft { error: Some(error), ..draft.clone() })),
+            let apply = |commands| dispatch.try_dispatch(Author::Commands(index, commands));
+            if let Err(error) = commands.and_then(apply) {
+                on_change.emit(Some(Draft { error: Some(error), ..draft.clone() }));
             }
         })
     };
@@ -114,8 +115,7 @@ pub(crate) fn Change(props: &ChangeProps) -> Html {
     let choice = |id: &'static str, label, of: Vec<_>, now: &str, new: fn(Look, &str) -> Look| {
         let fields = fields.clone();
         let on_choose = move |name: String| {
-            fields
-                .apply(&|it| it.with_outline(&|it| it.items[index].look = new(look, &name), false));
+            fields.edit_outline(&|it| it.items[index].look = new(look, &name));
         };
         Field { id, label, ..Field::default() }
             .around(html! { <Choice {id} {of} now={now.to_string()} {on_choose} /> })

@@ -2,6 +2,7 @@
 
 use dynamo_core::Value;
 use dynamo_session::document::unapplied::StepEdit;
+use dynamo_session::session::Author;
 use dynamo_sim::script::{OperationCommand, OperationKind};
 use dynamo_sim::{Command, Script, Setup};
 use yew::prelude::*;
@@ -133,7 +134,7 @@ pub(crate) fn use_draft(
     let on_change = Callback::from(move |next: Option<Draft>| {
         let edit = next.as_ref().and_then(|draft| draft.as_edit(&setup));
         typed.set(next);
-        dispatch.replace(dispatch.session().with_step_edit(index, edit));
+        dispatch.dispatch(Author::Type(index, edit));
     });
     (draft, on_change)
 }

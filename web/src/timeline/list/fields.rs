@@ -4,7 +4,7 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use dynamo_session::course::outline::{Outline, one_line};
-use dynamo_session::session::{Action, Session};
+use dynamo_session::session::{Action, Author, Session};
 use yew::prelude::*;
 
 use crate::kit::fields::on_type;
@@ -17,10 +17,8 @@ const LINE: usize = 40;
 /// A script has a limit of its own, beyond which it could not be opened again.
 const MOST_STORED: usize = 20_000;
 
-/// The session after a press.
-type Press = Rc<dyn Fn(&Session) -> Session>;
-/// The session after a text was typed, which may continue the last change.
-pub(crate) type Typing = Rc<dyn Fn(&Session, String, bool) -> Session>;
+/// The edit for a text that was typed, which may continue the last change.
+pub(crate) type Typing = Rc<dyn Fn(&Session, String, bool) -> Author>;
 
 /// Makes those controls.
 #[derive(Clone)]
@@ -60,25 +58,29 @@ impl Fields {
         self.due.take().filter(|it| !it.is_empty())
     }
 
-    pub(crate) fn apply(&self, change: &dyn Fn(&Session) -> Session) {
+    pub(crate) fn apply(&self, action: impl Into<Action>) {
         self.typed.take();
         self.due.set(Some(self.focus));
-        self.dispatch.replace(change(&self.dispatch.session()));
+        self.dispatch.dispatch(action);
     }
 
-    pub(crate) fn callback(&self, press: Press) -> Callback<MouseEvent> {
+    pub(crate) fn edit_outline(&self, change: &dyn Fn(&mut Outline)) {
+        self.apply(Author::outline(&self.dispatch.session(), change, false));
+    }
+
+    pub(crate) fn callback(&self, action: Action) -> Callback<MouseEvent> {
         let fields = self.clone();
-        Callback::from(move |_| fields.apply(&*press))
+        Callback::from(move |_| fields.apply(action.clone()))
     }
 
-    pub(crate) fn button(&self, name: &'static str, class: &'static str, press: Press) -> Html {
-        html! { <button type="button" {class} onclick={self.callback(press)}>{ name }</button> }
+    pub(crate) fn button(&self, name: &'static str, class: &'static str, action: Action) -> Html {
+        html! { <button type="button" {class} onclick={self.callback(action)}>{ name }</button> }
     }
 
     /// A callback that changes the outline, and then moves the focus if `focusing` has asked for it.
     pub(crate) fn edit_callback<E>(&self, change: impl Fn(&mut Outline) + 'static) -> Callback<E> {
         let fields = self.clone();
-        Callback::from(move |_| fields.apply(&|session| session.with_outline(&change, false)))
+        Callback::from(move |_| fields.edit_outline(&change))
     }
 
     /// The field for the text that `locate` finds in the outline.
@@ -90,7 +92,7 @@ impl Fields {
         locate: impl Fn(&mut Outline) -> &mut String + 'static,
     ) -> Html {
         let typing: Typing = Rc::new(move |session, text, continues| {
-            session.with_outline(&|outline| locate(outline).clone_from(&text), continues)
+            Author::outline(session, &|outline| locate(outline).clone_from(&text), continues)
         });
         self.input(id, value, placeholder, typing)
     }
@@ -113,7 +115,7 @@ impl Fields {
                 return fields.dispatch.dispatch(Action::Fail(why));
             }
             let continues = draft(&fields.typed.replace((own.clone(), text.clone()))).is_some();
-            fields.dispatch.replace(typing(&fields.dispatch.session(), text, continues));
+            fields.dispatch.dispatch(typing(&fields.dispatch.session(), text, continues));
         });
         // A comment of the script has one line.
         let onkeydown = |key: KeyboardEvent| {

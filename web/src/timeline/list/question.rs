@@ -41,9 +41,7 @@ pub(crate) fn QuestionForm(props: &QuestionFormProps) -> Html {
     let on = |fields: &Fields, change: Change| {
         let (fields, run) = (fields.clone(), run.clone());
         Callback::from(move |text: String| {
-            fields.apply(&|it| {
-                it.with_outline(&|outline| change(outline, &run, text.clone()), false)
-            });
+            fields.edit_outline(&|outline| change(outline, &run, text.clone()));
         })
     };
     let field = |name: &str, label, control| {

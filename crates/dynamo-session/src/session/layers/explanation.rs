@@ -93,8 +93,8 @@ impl Session {
         let was_live = self.player.is_playing() && self.is_live();
         let before = BeforeWhy { moment: asked_at, mode: self.mode(), was_live, focus: None };
         self.selection_mut().ask_why(asked, before);
-        self.player.move_to(now);
-        self.player.set_playing(false);
+        self.parts.player.move_to(now);
+        self.parts.player.set_playing(false);
         Some(())
     }
 }

@@ -16,9 +16,8 @@ use dynamo_core::wire;
 use super::attempt::{HomeworkAttempt, assignment, key_prefix};
 use super::embed::{Address, Host};
 use super::{Homework, LAST_NAME, State, Work, import};
-use crate::course::results::Results;
 use crate::course::study::Study;
-use crate::session::{Navigate, Session};
+use crate::session::{Navigate, Session, Stored};
 use crate::storage::library::Scope;
 
 /// The question whether to continue earlier work, or to start as another student.
@@ -66,7 +65,9 @@ impl Homework {
         if let Some(study) = session.document.study().filter(|_| session.is_trial()) {
             self.state = State::Trial(study.clone());
         } else if let State::Trial(study) = &self.state {
-            let without_answers = session.with_results(study, Results::default());
+            let study = Box::new(study.clone());
+            let without_answers =
+                session.reduce(Stored::Results { study, results: Box::default(), reopen_at: None });
             self.state = State::NoLesson;
             return without_answers;
         }
@@ -187,7 +188,7 @@ impl Homework {
 
         let step = self.resume_embedded(&study, &stored).unwrap_or(open.step);
         if study.id != open.id || step != open.step {
-            session = session.with_lesson_at(study, step);
+            session = session.reduce(Stored::LessonAt(Box::new(study), step));
         }
         let session = self.follow_results(session);
         self.resume_prediction(session)
@@ -214,7 +215,7 @@ impl Homework {
             Some(results) => results.step - 1,
             None => 0,
         };
-        session.with_lesson_at(study.clone(), left_at)
+        session.reduce(Stored::LessonAt(Box::new(study.clone()), left_at))
     }
 
     /// Answers the question: the state in which another student starts.
@@ -245,8 +246,8 @@ impl Homework {
         let study = &question.study;
         self.choose_and_keep(attempt);
         // A host's commands reach the lesson behind the question, and are nobody's work.
-        let untouched = session.with_results(study, Results::default());
-        self.resume(untouched.with_lesson_at(study.clone(), study.step), attempt)
+        let untouched = session.reduce(Stored::LessonAfresh(Box::new(study.clone())));
+        self.resume(untouched, attempt)
     }
 
     /// The state in which the reader practises with newly drawn problems.

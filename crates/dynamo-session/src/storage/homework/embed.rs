@@ -12,7 +12,7 @@ use dynamo_core::wire;
 use super::attempt::{HomeworkAttempt, assignment};
 use super::{Homework, Keeping, State, import};
 use crate::course::study::Study;
-use crate::session::{Navigate, Session};
+use crate::session::{Session, Stored};
 use crate::storage::library::Scope;
 
 /// How an embed was loaded.
@@ -97,13 +97,11 @@ impl Assigned {
         }
         let own = session.results(&self.study).without(&self.restored_tasks);
         let has_begun = own.has_work();
-        let session = session.with_results(&self.study, own);
-        let Some(open) = session.document.study().filter(|open| open.id == self.study.id) else {
-            return session;
-        };
         // Opening it again also drops restored moves, which could still earn their point.
-        let step = if has_begun { open.step } else { self.study.step };
-        session.begun_by(Navigate::Study(Box::new(self.study.clone()), step))
+        let open = session.document.study().filter(|open| open.id == self.study.id);
+        let reopen_at = open.map(|open| if has_begun { open.step } else { self.study.step });
+        let study = Box::new(self.study.clone());
+        session.reduce(Stored::Results { study, results: Box::new(own), reopen_at })
     }
 }
 

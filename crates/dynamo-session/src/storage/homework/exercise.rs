@@ -7,7 +7,7 @@ use dynamo_sim::{Command, Moment};
 
 use super::{Homework, Note};
 use crate::document::Handle;
-use crate::session::Session;
+use crate::session::{Session, Stored};
 
 /// The exercise that was open at the last commit.
 pub(super) struct OpenExercise {
@@ -45,7 +45,7 @@ impl Homework {
                 let text = self.note(Note::UnfinishedMoves, task);
                 if session.document.place == Place::Trunk
                     && !text.is_empty()
-                    && let Some(resumed) = session.with_moves(&text)
+                    && let Ok(resumed) = session.try_reduce(Stored::Moves(text))
                 {
                     session = resumed;
                 }

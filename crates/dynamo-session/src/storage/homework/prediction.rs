@@ -2,7 +2,7 @@
 
 use super::{Homework, Note};
 use crate::course::task::{letters, selected};
-use crate::session::{Playback, Session};
+use crate::session::{Playback, Session, Stored};
 
 /// The step that was open at the last commit, and what was predicted in it.
 #[derive(PartialEq)]
@@ -34,7 +34,7 @@ impl Homework {
         } else {
             let options = selected(&self.note(Note::Prediction, task), count);
             if !options.is_empty() {
-                session = session.with_prediction(options);
+                session = session.reduce(Stored::Prediction(options));
             }
         }
         if let Some(work) = self.work_mut() {

@@ -5,7 +5,7 @@ use dynamo_sim::transcript::RULE;
 
 use super::Workspace;
 use crate::document::activity::Activity;
-use crate::session::{Action, Navigate, Select, Session};
+use crate::session::{Action, Author, Navigate, Select, Session, Stored};
 use crate::storage::library::{DocumentKind, Entry};
 
 /// Every release ignores it: as a comment in Markdown, and below the rule in a script.
@@ -43,7 +43,7 @@ impl Workspace {
         let (revision, mut all) = (Entry::of_file(text).revision, self.library.list());
         all.retain(|it| !it.status.is_deleted() && it.entry.kind != DocumentKind::Draft);
         if let Some(same) = all.iter().find(|it| it.entry.revision == revision) {
-            return self.open(session, &same.id).with_questions_shown();
+            return self.open(session, &same.id).reduce(Author::ShowQuestions);
         }
         let next = if let Action::Navigate(Navigate::Open(mut saved)) = show {
             let is_own = Activity::of(&saved) == Activity::Opened;
@@ -51,14 +51,14 @@ impl Workspace {
                 // Further commands extend it, as they did before it was saved.
                 saved.tree = saved.tree.titled(saved.tree.trunk().about.clone());
             }
-            session.reduce(Select::Tool(None)).with_stored(*saved, is_own)
+            session.reduce(Select::Tool(None)).reduce(Stored::Open { saved, is_own })
         } else {
-            session.reduce(show).into_work()
+            session.reduce(show).reduce(Stored::MarkAsWork)
         };
         let mut entry = Entry::of(&next);
         if all.iter().any(|it| it.entry.title == entry.title) {
             entry.remark = "from a file".into();
         }
-        self.store(next, None, entry).with_questions_shown()
+        self.store(next, None, entry).reduce(Author::ShowQuestions)
     }
 }

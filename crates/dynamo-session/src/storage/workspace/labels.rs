@@ -1,11 +1,8 @@
 //! Keeps the names of a document's versions, where its script alone would give them others: values
 //! that were typed as `v1` and `v2` stay A and B, and Figure 3 keeps its labels after a put of `milk`.
 
-use std::rc::Rc;
-
 use super::Workspace;
-use crate::document::labels::Labelling;
-use crate::session::Session;
+use crate::session::{Session, Stored};
 use crate::storage::library::Scope;
 
 /// Before a document's ID: how its versions are named.
@@ -19,11 +16,11 @@ fn text(session: &Session) -> String {
     if document.has_own_labelling() { document.labelling().text() } else { String::new() }
 }
 
-fn with_labels(mut session: Session, stored: Option<String>) -> Session {
-    if let Some(labelling) = stored.as_deref().and_then(Labelling::parse) {
-        Rc::make_mut(&mut session.document).name_versions_like(&Rc::new(labelling));
+fn with_labels(session: Session, stored: Option<String>) -> Session {
+    match stored {
+        Some(text) => session.reduce(Stored::Labels(text)),
+        None => session,
     }
-    session
 }
 
 impl Workspace {

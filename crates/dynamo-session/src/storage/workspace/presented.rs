@@ -1,7 +1,7 @@
 //! The document behind a presentation, and whose it is.
 
 use super::Workspace;
-use crate::session::{Presenting, Session};
+use crate::session::{Author, Presenting, Session, Stored};
 use crate::storage::library::Scope;
 
 /// In the tab's storage: the ID of the lesson that its author had open when the page closed.
@@ -12,7 +12,7 @@ impl Workspace {
     pub fn open_presented(&mut self, session: &Session) -> Session {
         let ended = session.reduce(Presenting::End);
         match session.presentation.stored_id() {
-            Some(id) => self.open(&ended, id).with_questions_shown(),
+            Some(id) => self.open(&ended, id).reduce(Author::ShowQuestions),
             None => ended,
         }
     }
@@ -32,6 +32,6 @@ impl Workspace {
     pub(super) fn with_authorship(&self, session: Session) -> Session {
         let authored = self.read(Scope::Tab, AUTHORED).unwrap_or_default();
         let is_authored = session.document.study().is_some_and(|study| *study.id == authored);
-        if is_authored { session.marked_as_authored() } else { session }
+        if is_authored { session.reduce(Stored::MarkAsAuthored) } else { session }
     }
 }

@@ -3,7 +3,7 @@
 
 use super::Workspace;
 use crate::document::Handle;
-use crate::session::Session;
+use crate::session::{Session, Stored};
 use crate::storage::library::{Scope, revision};
 
 /// Before a document's ID: the results for which its answers were written.
@@ -56,11 +56,11 @@ impl Workspace {
             if self.read(Scope::Browser, &name).is_none()
                 && let Some(old) = self.read(Scope::Browser, &format!("{OLD_ANSWERS}{id}"))
             {
-                session.reminders.import(&session.document, &old);
+                session = session.reduce(Stored::OldReminders(old));
                 self.keep_answers(&id, &session.reminders.text(&session.document));
             }
             self.reminders.answers = self.read(Scope::Browser, &name).unwrap_or_default();
-            session.reminders.restore(&session.document, &self.reminders.answers);
+            session = session.reduce(Stored::Reminders(self.reminders.answers.clone()));
         }
         let answers = session.reminders.text(&session.document);
         if answers != self.reminders.answers.trim_end() {

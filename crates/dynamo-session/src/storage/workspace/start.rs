@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use super::{EDITING, FREE_PLAY, OPEN, Work, Workspace, unreadable};
 use crate::course::study::Study;
-use crate::session::{Navigate, Session};
+use crate::session::{Action, Navigate, Session, Stored};
 use crate::storage::library::{Content, Entry, Scope, Version};
 
 /// In the tab's storage: the hash of the address when the page closed, then the file of what it
@@ -130,7 +130,7 @@ impl Workspace {
             let is_open;
             (is_open, session) = match entry.content() {
                 _ if is_lesson => (session.text() == entry.text, session),
-                Ok(Content::Run(saved)) => (true, session.resumed(*saved, is_own)),
+                Ok(Content::Run(saved)) => (true, session.reduce(Stored::Resume { saved, is_own })),
                 Ok(Content::Lesson(lesson)) => {
                     let study = Box::new(Study::custom(&entry.text, *lesson));
                     (true, session.begun_by(Navigate::Study(study, 0)))
@@ -141,7 +141,7 @@ impl Workspace {
                 Err(why) => (false, session.reduce(unreadable(&why))),
             };
             if let Some(id) = id.filter(|_| is_open) {
-                session = session.into_work();
+                session = session.reduce(Stored::MarkAsWork);
                 if self.library.is_unstored(&id) {
                     session = self.warn(session);
                 }
@@ -158,11 +158,11 @@ impl Workspace {
             session = self.with_authorship(session);
         }
         if is_withheld {
-            session.say(NOT_REOPENED.into(), true);
+            session = session.reduce(Action::Fail(NOT_REOPENED.into()));
         } else if let Some(entry) = closed.filter(|_| is_new_play(&session)) {
             let text =
                 format!("This is a new cluster. “{}” is under Tools, Your work.", entry.name());
-            session.say(text, false);
+            session = session.reduce(Action::Say(text));
         }
         self.note(&session);
         (self.commit(session), shown.is_some())
@@ -173,7 +173,7 @@ impl Workspace {
         let Some(entry) = self.library.get(&id) else { return session };
         let Ok(Content::Run(saved)) = entry.content() else { return session };
         let work = Work::Run(Rc::new(saved.tree.clone()), saved.shown);
-        let session = session.with_own(*saved);
+        let session = session.reduce(Stored::OwnRun(saved));
         self.bind(
             session.own(),
             Version { id, revision: entry.revision },

@@ -8,11 +8,11 @@ use std::rc::Rc;
 
 use serde::{Deserialize, Serialize};
 
-use super::{FORKED, Workspace};
+use super::{FORKED, Workspace, without_notice};
 use crate::document::Handle;
 use crate::document::step_ids::{StepIds, StepLocation};
 use crate::document::unapplied::{StepEdit, StepEdits};
-use crate::session::Session;
+use crate::session::{Action, Session, Stored};
 use crate::storage::library::{Entry, Revision, Scope, Version};
 
 /// Before a document's ID. The tab has this key only while the browser refuses it.
@@ -23,7 +23,7 @@ const REFUSED: &str = "This edit is not saved, because this browser's storage is
 
 /// The stored form.
 #[derive(Serialize, Deserialize)]
-struct Stored {
+struct StoredForm {
     revision: Revision,
     steps: Vec<StoredStep>,
 }
@@ -63,7 +63,7 @@ impl Synced {
         if steps.is_empty() {
             return String::new();
         }
-        let stored = Stored { revision: self.version.revision, steps };
+        let stored = StoredForm { revision: self.version.revision, steps };
         serde_json::to_string(&stored).unwrap_or_default()
     }
 
@@ -73,7 +73,7 @@ impl Synced {
         if text.is_empty() {
             return Some(edits);
         }
-        let stored: Stored = serde_json::from_str(text).ok()?;
+        let stored: StoredForm = serde_json::from_str(text).ok()?;
         for StoredStep { locations, edit } in stored.steps {
             let ids = locations.iter().filter_map(|location| self.ids.at(location));
             edits.extend(ids.map(|id| (id, edit.clone())));
@@ -121,7 +121,7 @@ impl Workspace {
         });
         // While the browser refuses the edits, it has older ones than this tab.
         if !known.is_refused {
-            self.merge_stored_edits(&mut session, &known);
+            session = self.merge_stored_edits(session, &known);
         }
 
         let edits = session.document.step_edits().clone();
@@ -130,9 +130,9 @@ impl Workspace {
         // A document that is not stored has a warning of its own.
         let is_news = !known.is_refused && !self.library.is_unstored(&synced.version.id);
         if !synced.is_refused {
-            session.notice.take_if(|notice| notice.text == REFUSED);
+            session = without_notice(session, REFUSED);
         } else if is_news {
-            session.say(REFUSED.into(), true);
+            session = session.reduce(Action::Fail(REFUSED.into()));
         }
         self.step_edits.synced.insert(handle, synced);
         session
@@ -164,7 +164,7 @@ impl Workspace {
         entry.remark = "second version".into();
         let mut session = self.store(session, None, entry);
         if self.id(session.handle()).is_some_and(|id| !self.library.is_unstored(id)) {
-            session.say(FORKED.into(), true);
+            session = session.reduce(Action::Fail(FORKED.into()));
         }
         self.note(&session);
         session
@@ -172,21 +172,22 @@ impl Workspace {
 
     /// Takes over what was stored since `known`, by another tab or before this page was loaded.
     /// If this tab has changed the same edit, its own text stays, because the user is looking at it.
-    fn merge_stored_edits(&self, session: &mut Session, known: &Synced) {
+    fn merge_stored_edits(&self, mut session: Session, known: &Synced) -> Session {
         let key = format!("{EDITS}{}", known.version.id);
         let parse = |text: String| known.parse(&text);
         let kept_in_tab = self.read(Scope::Tab, &key).and_then(parse);
         let shared = || parse(self.read(Scope::Browser, &key).unwrap_or_default());
-        let Some(stored) = kept_in_tab.or_else(shared) else { return };
+        let Some(stored) = kept_in_tab.or_else(shared) else { return session };
         let all: BTreeSet<_> = stored.keys().chain(known.edits.keys()).collect();
         for id in all {
             let base = known.edits.get(id);
             // The edit of a deleted step is not stored, and has to stay for Undo.
             let is_changed_there = stored.get(id) != base && known.ids.contains(*id);
             if is_changed_there && session.document.step_edits().get(id) == base {
-                Rc::make_mut(&mut session.document).set_edit_of(*id, stored.get(id).cloned());
+                session = session.reduce(Stored::StepEdit(*id, stored.get(id).cloned()));
             }
         }
+        session
     }
 
     /// Stores the edits for all tabs. If that fails, it returns false, and only this tab has them.

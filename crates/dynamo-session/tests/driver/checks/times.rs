@@ -5,7 +5,7 @@ use std::ops::Range;
 use dynamo_core::id::{Subject, TaskKind};
 use dynamo_core::{Fact, Message, Store};
 use dynamo_session::selection::Mode;
-use dynamo_session::session::{Action, Session};
+use dynamo_session::session::{Action, Session, Stored};
 use dynamo_sim::trace::Access;
 use dynamo_sim::{Time, TraceEvent, View};
 
@@ -128,7 +128,8 @@ pub struct Timing {
 
 /// Watches a click as a newcomer, and then a second time.
 pub fn watch(visit: &Visit<'_>) -> Timing {
-    let newcomer = Session::default().with_stored(visit.before.saved(), true);
+    let newcomer = Session::default()
+        .reduce(Stored::Open { saved: Box::new(visit.before.saved()), is_own: true });
     let first = Recording::of(&newcomer, visit.action.clone());
     if first.frames.is_empty() || first.rest.mode() != Mode::Key {
         return Timing::default();

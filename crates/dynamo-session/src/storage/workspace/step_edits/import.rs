@@ -2,13 +2,12 @@
 //! commands and the number of equal steps before it: `step.ID.HASH.COUNT`.
 
 use std::collections::BTreeMap;
-use std::rc::Rc;
 
 use dynamo_core::wire;
 
 use super::Workspace;
 use crate::document::unapplied::StepEdit;
-use crate::session::Session;
+use crate::session::{Session, Stored};
 use crate::storage::library::{self, Scope};
 
 const OLD_EDIT: &str = "step.";
@@ -63,7 +62,7 @@ impl Workspace {
                 && let Some(index) = old_step_keys(&session).iter().position(|key| key == step_key)
             {
                 let edit = StepEdit { text: text.into(), is_value: is_value == "true" };
-                Rc::make_mut(&mut session.document).set_step_edit(index, Some(edit));
+                session = session.reduce(Stored::OldStepEdit(index, edit));
                 self.library.storage.write(Scope::Tab, &mark, &stored);
             }
         }
