@@ -4,9 +4,10 @@
 use dynamo_core::config::Detector;
 use dynamo_core::knob::{Interval, Knob};
 use dynamo_core::{Duration, NodeId, Shared, Timer};
+use dynamo_sim::script::settings::Settings;
 use dynamo_sim::script::{COMMANDS, FIELDS, Line, Setting, Trigger};
 use dynamo_sim::trace::Ended;
-use dynamo_sim::view::{NodeView, Settings};
+use dynamo_sim::view::NodeView;
 use dynamo_sim::{Command, Moment, Run, Setup, Status, Time, TraceEvent};
 
 use crate::execution::{assert_safe, play};

@@ -8,8 +8,8 @@ use dynamo_core::{Duration, Endpoint, NodeId, Zone};
 use dynamo_sim::links::Links;
 use dynamo_sim::machine::MachineState;
 use dynamo_sim::script::OperationKind;
+use dynamo_sim::script::settings::Settings;
 use dynamo_sim::trace::{EventId, Record, Wait};
-use dynamo_sim::view::Settings;
 use dynamo_sim::{Command, Setup, Status, Time, TraceEvent};
 
 use crate::detail::Detail;

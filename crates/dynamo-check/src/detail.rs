@@ -4,6 +4,16 @@ use std::borrow::Cow;
 
 use dynamo_sim::Finding;
 
+pub(crate) const STRANDED: Detail = Detail::fixed(
+    "the write survives only on nodes that are no longer members",
+    "keep one of them up until it has handed the write off",
+);
+
+pub(crate) const REMOVAL: Detail = Detail::fixed(
+    "a removal or a lower N gave up replicas of the write",
+    "run `repair` before such a change, or use `leave`",
+);
+
 /// A statement and its remedy. They stay apart, because replays add to one and replace the other.
 #[derive(Clone, Debug)]
 pub(crate) struct Detail {

@@ -5,10 +5,10 @@ use std::path::Path;
 use clap::error::{ContextKind, ContextValue};
 use dynamo_explain::phrases::command_help;
 use dynamo_sim::Setup;
+use dynamo_sim::script::settings::Settings;
 use dynamo_sim::script::{
     COMMANDS, FIELDS, REQUEST_EXAMPLES, SETTINGS, SettingGroup, SettingSpec, standard_term,
 };
-use dynamo_sim::view::Settings;
 
 pub const OVERVIEW: &str = r#"A script has one command per line. Save this as basket.txt, then `dynamo explain basket.txt`:
 

@@ -9,10 +9,10 @@ use dynamo_check::audit::Discard;
 use dynamo_check::results::{Results, checked};
 use dynamo_check::summary::{Summary, Tally};
 use dynamo_core::Node;
+use dynamo_sim::script::settings::Settings;
 use dynamo_sim::script::stopped_clocks;
 use dynamo_sim::trace::timeouts::RoundTrips;
 use dynamo_sim::transcript::write_transcript;
-use dynamo_sim::view::Settings;
 use dynamo_sim::{Finding, Run, Script};
 
 use crate::phrases::conflicts;

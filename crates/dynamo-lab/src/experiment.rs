@@ -14,11 +14,11 @@ use std::str::FromStr;
 
 use dynamo_core::Change;
 use dynamo_sim::randomness::Seed;
+use dynamo_sim::script::settings::Settings;
 use dynamo_sim::script::{
     FIELDS, Line, OperationKind, SETTINGS, Trigger, did_you_mean, nearest, setting_name,
     standard_term,
 };
-use dynamo_sim::view::Settings;
 use dynamo_sim::{Command, Moment, Script, Setup};
 
 use crate::rejection::foreseen;

@@ -42,7 +42,7 @@ mod roster;
 mod setting;
 mod setting_spec;
 mod setting_table;
-pub(crate) mod settings;
+pub mod settings;
 mod setup;
 mod source;
 mod suggest;

@@ -21,7 +21,7 @@ use dynamo_core::{
 use crate::links::Links;
 use crate::machine::MachineState;
 use crate::script::Setup;
-pub use crate::script::settings::Settings;
+use crate::script::settings::Settings;
 use crate::time::{Moment, Time};
 use crate::trace::{Ended, EventId, Loss, Started};
 use by_request::ByRequest;

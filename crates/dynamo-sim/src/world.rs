@@ -31,10 +31,10 @@ use dynamo_core::{
     Ring, Shared, Timer,
 };
 
+use crate::script::settings::Settings;
 use crate::script::{Command, MAX_TIME, Script, Setup, Trigger};
 use crate::time::{Moment, Time};
 use crate::trace::{EVENT_WORK, EventId, Loss, Record, Recorder, Refused, TraceEvent};
-use crate::view::Settings;
 use clients::Clients;
 use event_queue::EventQueue;
 use flights::{FlightId, Flights};

@@ -2,6 +2,7 @@
 
 mod graph;
 
+use std::collections::BTreeSet;
 use std::fs;
 
 use graph::{Graph, among, cyclic, imports, in_repository, module_of, modules, paths, top};
@@ -86,6 +87,15 @@ fn dynamo_check_imports_only_from_the_layers_that_its_documentation_allows() {
             assert!(layer(other) <= own, "{module} imports {path}");
         }
     }
+}
+
+/// The causes decide exemptions, so they must not share a mistake with what explains a run.
+#[test]
+fn in_dynamo_check_only_the_diagnosis_imports_the_analysis() {
+    let modules = modules(CHECK);
+    let importers = modules.iter().filter(|(_, code)| code.contains("dynamo_analysis"));
+    let importers: BTreeSet<&str> = importers.map(|(module, _)| top(module)).collect();
+    assert_eq!(importers, BTreeSet::from(["diagnosis"]));
 }
 
 fn assert_no_cycle(place: &str, graph: Graph) {

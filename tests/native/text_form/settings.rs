@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use dynamo_core::knob::{Interval, Knob};
 use dynamo_core::{BadConfig, Config, Duration};
 use dynamo_lab::experiment::{Axis, Experiment};
+use dynamo_sim::script::settings::Settings;
 use dynamo_sim::script::{SETTINGS, Setting, SettingGroup, SettingSpec};
-use dynamo_sim::view::Settings;
 use dynamo_sim::{Command, ParseError, Script, Setup};
 
 /// Setups to try in turn, for values that need another setting.

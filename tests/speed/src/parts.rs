@@ -11,9 +11,9 @@ use dynamo_core::{
     Sibling, Strictness, Value,
 };
 use dynamo_sim::randomness::RandomBits;
+use dynamo_sim::script::settings::Settings;
 use dynamo_sim::script::{ContextChoice, OperationKind};
 use dynamo_sim::trace::{Access, Started};
-use dynamo_sim::view::Settings;
 use dynamo_sim::world::clients::{Clients, OpenOperation};
 use dynamo_sim::world::event_queue::{EventQueue, Handle};
 use dynamo_sim::world::network::Network;

@@ -12,8 +12,8 @@ use dynamo_core::{Endpoint, Fact, Message, NodeId, NotFound, Outcome, RequestId,
 use dynamo_explain::steps::noted;
 use dynamo_sim::machine::MachineFault;
 use dynamo_sim::script::MAX_TIME;
+use dynamo_sim::script::settings::Settings;
 use dynamo_sim::trace::{Access, EventId, Started};
-use dynamo_sim::view::Settings;
 use dynamo_sim::{Command, TraceEvent};
 
 use super::raw::{Raw, Sent};

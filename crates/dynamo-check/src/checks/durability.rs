@@ -15,14 +15,9 @@ use dynamo_sim::{Finding, Status, Time, TraceEvent};
 use crate::causes::Evidence;
 use crate::check::property::{Property, Step, Verdict};
 use crate::clients::Rule;
-use crate::detail::Detail;
+use crate::detail::STRANDED;
 use crate::known::Known;
 use crate::oracle::StoreCause;
-
-pub(crate) const STRANDED: Detail = Detail::fixed(
-    "the write survives only on nodes that are no longer members",
-    "keep one of them up until it has handed the write off",
-);
 
 /// The name in run texts and links.
 pub(crate) const NAME: &str = "durability";

@@ -30,15 +30,11 @@ use crate::causes::{Evidence, gap};
 use crate::check::Named;
 use crate::check::property::{Note, Property, Step, Verdict};
 use crate::clients::Rule;
-use crate::detail::Detail;
+use crate::detail::REMOVAL;
 use crate::known::Known;
 use crate::model::{Reply, Round};
 use crate::oracle::writers;
 
-pub(crate) const REMOVAL: Detail = Detail::fixed(
-    "a removal or a lower N gave up replicas of the write",
-    "run `repair` before such a change, or use `leave`",
-);
 pub(crate) const MUST_OVERLAP: &str = "although their quorums must overlap";
 
 /// The name in run texts and links.

@@ -8,9 +8,7 @@ use dynamo_sim::english;
 
 use super::{Wording, disk_fault, name};
 use crate::causes::{Causes, Evidence, Gap, Known, Reason, Repeat, Revival, Source};
-use crate::checks::durability::STRANDED;
-use crate::checks::overlap::REMOVAL;
-use crate::detail::Detail;
+use crate::detail::{Detail, REMOVAL, STRANDED};
 use crate::oracle::Overruled;
 
 pub(crate) const MEMBER_FORGOTTEN: Detail = Detail::fixed(

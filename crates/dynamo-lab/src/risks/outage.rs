@@ -9,7 +9,7 @@ use dynamo_sim::Setup;
 use dynamo_sim::latency::Latency;
 use dynamo_sim::randomness::Seed;
 use dynamo_sim::script::Driven;
-use dynamo_sim::view::Settings;
+use dynamo_sim::script::settings::Settings;
 
 use crate::quorums::Quorums;
 

@@ -1,7 +1,5 @@
 //! The words around the tiles: the names of sides, zones and lines, and notes on the whole cluster.
 
-use std::fmt::Display;
-
 use dynamo_core::{Endpoint, Ring, Strategy};
 use dynamo_sim::english;
 
@@ -18,6 +16,7 @@ use crate::layout::area::Area;
 use crate::layout::detail::Detail;
 use crate::layout::plan::{Form, Plan};
 use crate::shape::{Item, Point};
+use crate::stage::parts::scene::side_label;
 
 /// The look of a label.
 #[derive(Clone, Copy)]
@@ -271,8 +270,4 @@ fn notes(scene: &Scene<'_>) -> Vec<(&'static str, Font, String)> {
         notes.push(("clients.note", Font::Plain, format!("+{hidden} clients")));
     }
     notes
-}
-
-pub(crate) fn side_label(number: impl Display) -> String {
-    format!("Side {number}")
 }

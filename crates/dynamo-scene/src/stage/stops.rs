@@ -24,7 +24,7 @@ use super::tiles::context;
 use super::{changes, power, ring};
 use crate::layout::area::Area;
 use crate::shape::{Item, Touch};
-use crate::stage::labels::side_label;
+use crate::stage::parts::scene::side_label;
 
 /// The ID of the target on the label of a conflict.
 pub const CONFLICT: &str = "stop.conflict";

@@ -1,8 +1,8 @@
 //! The values of the settings form, its search and its help.
 
 use dynamo_core::{Change, Strategy};
+use dynamo_sim::script::settings::Settings;
 use dynamo_sim::script::{SettingGroup, SettingSpec};
-use dynamo_sim::view::Settings;
 use dynamo_sim::{Command, Setup, View};
 
 use super::forms::{self, SetupError};

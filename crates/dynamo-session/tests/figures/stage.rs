@@ -189,5 +189,5 @@ fn a_review_shows_the_solved_exercise_without_grading_it() {
     let back = review.reduce(Action::Read(Reader::Turns(3)));
     assert!(!back.is_step_over() && !back.results(back.document.study().unwrap()).is_graded(4));
     let restored = view(&lesson("a-busy-friday", 8));
-    assert!(restored.nodes[&dynamo_core::NodeId(2)].replica(&super::basket()).is_some());
+    assert!(restored.nodes[&dynamo_core::NodeId(2)].replica(&dynamo_testkit::basket()).is_some());
 }

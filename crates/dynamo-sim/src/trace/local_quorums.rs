@@ -7,9 +7,9 @@ use dynamo_core::membership::Membership;
 use dynamo_core::{Operation, Ring, Shared, Strictness, Zone};
 
 use super::{Access, Trace, TraceEvent};
+use crate::script::settings::Settings;
 use crate::script::{Command, Driven, Setting, Setup};
 use crate::time::{Moment, Time};
-use crate::view::Settings;
 
 /// The number of replicas that some key has in a zone.
 type Replicas = (u8, Zone);

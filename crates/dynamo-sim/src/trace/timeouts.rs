@@ -6,9 +6,9 @@ use dynamo_core::message::MessageKind;
 use dynamo_core::{Duration, Endpoint, RequestId};
 
 use super::{EventId, Record, Trace, TraceEvent, local_quorums};
+use crate::script::settings::Settings;
 use crate::script::{Script, unused_settings};
 use crate::time::{Moment, Time};
-use crate::view::Settings;
 
 /// Round trips of one kind.
 #[derive(Default)]

@@ -10,10 +10,10 @@ use crate::hold::reference;
 use crate::links::Links;
 use crate::randomness::RandomBits;
 use crate::rate::Rate;
+use crate::script::settings::Settings;
 use crate::script::{MessageFault, MessageRef, Setup};
 use crate::time::Time;
 use crate::trace::Loss;
-use crate::view::Settings;
 
 /// When a message arrives, or how it is lost.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

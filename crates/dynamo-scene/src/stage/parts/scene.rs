@@ -291,3 +291,8 @@ impl<'a> Scene<'a> {
         if self.is_picked(pick) { " picked" } else { "" }
     }
 }
+
+/// The name of a side of a partition.
+pub(crate) fn side_label(number: impl std::fmt::Display) -> String {
+    format!("Side {number}")
+}

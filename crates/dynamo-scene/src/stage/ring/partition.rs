@@ -11,8 +11,7 @@ use crate::layout::area::Area;
 use crate::layout::regions::side_of;
 use crate::mark::cross;
 use crate::shape::{Item, Point, Shape, place};
-use crate::stage::labels::side_label;
-use crate::stage::parts::scene::Scene;
+use crate::stage::parts::scene::{Scene, side_label};
 
 /// The most blocked links that are drawn, and that are named in a sentence.
 const LINKS_DRAWN: usize = 160;

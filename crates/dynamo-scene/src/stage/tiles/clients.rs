@@ -9,9 +9,8 @@ use dynamo_sim::trace::{Access, Ended};
 use dynamo_sim::view::RequestView;
 
 use super::content::{Content, Group, Note, Style};
-use crate::stage::labels::side_label;
 use crate::stage::messages::crowd::is_crowd;
-use crate::stage::parts::scene::Scene;
+use crate::stage::parts::scene::{Scene, side_label};
 use crate::stage::parts::trail::Trail;
 
 pub(in crate::stage) fn content(scene: &Scene<'_>, trail: &Trail, client: ClientId) -> Content {
