@@ -16,7 +16,7 @@ mod silence;
 
 use dynamo_core::{Key, NodeId};
 use dynamo_sim::Moment;
-use dynamo_sim::trace::{EventId, Trace};
+use dynamo_sim::trace::{EventId, Record, Trace};
 
 use chain::Chain;
 pub use chain::{ChainRole, ChainStep, MAX_STEPS};
@@ -61,4 +61,10 @@ pub fn explain(trace: &Trace, question: &Question) -> Vec<ChainStep> {
         }
     }
     chain.shortened()
+}
+
+/// A record and its causes, the latest first.
+pub fn causes(trace: &Trace, id: EventId) -> impl Iterator<Item = (EventId, &Record)> {
+    let with_record = |id| Some((id, trace.get(id)?));
+    std::iter::successors(with_record(id), move |(_, record)| with_record(record.cause?))
 }

@@ -3,8 +3,10 @@
 
 pub mod account;
 pub mod causality;
+pub mod changes;
 pub mod compare;
 pub mod condition;
+pub mod effects;
 pub mod gossip;
 pub mod hint_owner;
 pub mod inspect;
@@ -17,3 +19,4 @@ pub mod replicas;
 pub mod replies;
 pub mod request;
 pub mod wait;
+pub mod writes;

@@ -7,6 +7,7 @@ pub mod differences;
 pub mod excerpt;
 pub mod label;
 pub mod notes;
+pub mod narrative;
 pub mod phrases;
 pub mod review;
 pub mod source;

@@ -25,7 +25,7 @@ mod requests;
 mod sentences;
 mod subject;
 mod timeline;
-pub mod writes;
+mod writes;
 
 use dynamo_analysis::letters::Letters;
 use dynamo_analysis::wait::TimerWait;

@@ -5,13 +5,13 @@ mod paint;
 mod spacing;
 
 use dynamo_analysis::inspect::exchange::Exchange;
+use dynamo_analysis::writes::EndedWrite;
 use dynamo_core::fact::ExchangeEnd;
 use dynamo_core::merkle::{Below, FAN_OUT, Path, Tree};
 use dynamo_core::message::{Compare, Found, Hashes, Places};
 use dynamo_core::wire::Hash;
 use dynamo_core::{Fact, Key, Message, NodeId, Versions};
 use dynamo_explain::phrases::text::key_words;
-use dynamo_explain::steps::writes::EndedWrite;
 use dynamo_sim::trace::EventId;
 use dynamo_sim::{Moment, Run, TraceEvent, View, english};
 

@@ -5,6 +5,8 @@
 //! finds them too. So the keys are counted here, where they reach a disk.
 
 use dynamo_analysis::condition::write_obstacle;
+use dynamo_analysis::writes::EndedWrite;
+use dynamo_analysis::writes::Fate;
 use dynamo_core::collections::Set;
 use dynamo_core::fact::ExchangeEnd;
 use dynamo_core::{Fact, Key, NodeId, Outcome};
@@ -14,8 +16,8 @@ use dynamo_sim::{Command, Moment, TraceEvent, View, english};
 use super::narrator::named;
 use super::repair::refused;
 use super::timeline::{At, Timeline};
-use super::writes::{EndedWrite, Fate};
-use crate::phrases::{key_words, obstacle_predicate};
+use crate::phrases::key_words;
+use crate::phrases::obstacle_predicate;
 
 /// Something has finished, failed or begun to wait.
 #[derive(Clone, Debug, PartialEq)]

@@ -8,7 +8,7 @@ mod timeouts;
 
 use dynamo_analysis::wait::TimerWait;
 use dynamo_core::{Duration, NodeId, RequestId};
-use dynamo_sim::trace::{EventId, Record, Trace};
+use dynamo_sim::trace::{EventId, Trace};
 use dynamo_sim::{Moment, Time, TraceEvent};
 
 use super::naming::Naming;
@@ -122,12 +122,6 @@ impl Passage {
 /// Behind a time, and behind the still picture of a step that ends then.
 fn behind(time: Time) -> Moment {
     Moment::at(time + Duration::micros(2))
-}
-
-/// A record and its causes, the latest first.
-pub(super) fn causes(trace: &Trace, id: EventId) -> impl Iterator<Item = (EventId, &Record)> {
-    let with_record = |id| Some((id, trace.get(id)?));
-    std::iter::successors(with_record(id), move |(_, record)| with_record(record.cause?))
 }
 
 /// The record that started the timer which another record fires.

@@ -1,6 +1,7 @@
 //! Read repair, anti-entropy and the collection of tombstones. An exchange is two steps: the trees
 //! differ, and the replicas agree again.
 
+use dynamo_analysis::writes::{EndedWrite, Fate};
 use dynamo_core::collections::Set;
 use dynamo_core::message::Found;
 use dynamo_core::{Duration, Endpoint, Fact, Key, Message, NodeId, RequestId};
@@ -11,7 +12,6 @@ use super::narrator::{Narrator, nodes, noted};
 use super::obstacles::kept_copy;
 use super::subject::{StepKind, StepSubject};
 use super::timeline::{At, RunStep, Timeline};
-use super::writes::{EndedWrite, Fate};
 use crate::phrases::{key_words, length};
 
 /// The children of a node in a Merkle tree.

@@ -2,6 +2,7 @@
 
 use dynamo_analysis::account::{Attempt, Contact};
 use dynamo_analysis::quorums::{Counted, Quorums};
+use dynamo_analysis::writes::{EndedWrite, Fate};
 use dynamo_core::{Fact, NodeId, RequestId, Store};
 use dynamo_sim::english;
 use dynamo_sim::trace::{Ended, EventId};
@@ -9,7 +10,6 @@ use dynamo_sim::trace::{Ended, EventId};
 use super::{State, WhyLine, WhyStep, Writer};
 use crate::steps::explanation::spread;
 use crate::steps::noted;
-use crate::steps::writes::{EndedWrite, Fate};
 
 /// A read repair, with its last record so far.
 struct Repair<'a> {

@@ -1,13 +1,13 @@
 //! How a version reached a node that was not in its write quorum.
 
 use dynamo_analysis::account::Account;
+use dynamo_analysis::causality::causes;
 use dynamo_core::id::{Subject, TaskKind};
 use dynamo_core::{Fact, NodeId, Outcome, RequestId};
 use dynamo_sim::trace::{Access, EventId, Trace};
 use dynamo_sim::{TraceEvent, View};
 
 use crate::steps::narrator::version;
-use crate::steps::passages::causes;
 
 /// Reading more records than this would delay the explanation.
 const MOST_READ: usize = 20_000;

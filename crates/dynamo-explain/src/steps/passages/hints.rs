@@ -1,10 +1,11 @@
 //! A hint waits until its holder scans its hints, or probes the owner that it suspects.
 
+use dynamo_analysis::causality::causes;
 use dynamo_analysis::wait::TimerWait;
 use dynamo_core::{Endpoint, Timer};
 use dynamo_sim::{Command, Moment, TraceEvent, View};
 
-use super::{Passage, Passages, Plot, Recovery, armed, behind, causes};
+use super::{Passage, Passages, Plot, Recovery, armed, behind};
 use crate::phrases::Names;
 use crate::steps::handoff::is_handoff;
 use crate::steps::narrator::nodes;

@@ -1,12 +1,17 @@
 //! A node waits for a response, its timer expires, and it turns to another node or gives up.
 
 use dynamo_analysis::account::Account;
+use dynamo_analysis::causality::causes;
 use dynamo_analysis::wait::TimerWait;
 use dynamo_core::{Endpoint, Fact, NodeId, RequestId, Strictness, Timer};
 use dynamo_sim::trace::{Access, Ended, EventId, Trace};
 use dynamo_sim::{Moment, Time, TraceEvent, View, hold};
 
-use super::{Passage, Passages, Plot, armed, behind, causes};
+use super::Passage;
+use super::Passages;
+use super::Plot;
+use super::armed;
+use super::behind;
 use crate::claims::Words;
 use crate::phrases::Names;
 use crate::steps::naming::Naming;

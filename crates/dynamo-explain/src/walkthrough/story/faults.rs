@@ -1,5 +1,6 @@
 //! The steps of a story that are no request: faults, their ends, and what the cluster does by itself.
 
+use dynamo_analysis::writes::{EndedWrite, Fate};
 use dynamo_check::audit::Flag;
 use dynamo_core::id::{Subject, TaskKind};
 use dynamo_core::{Endpoint, NodeId, RequestId};
@@ -9,8 +10,8 @@ use dynamo_sim::{Command, TraceEvent, View, english};
 
 use super::plot::{Event, Kind};
 use super::{Author, holders};
-use crate::phrases::{FaultWords, MACHINE_TITLE};
-use crate::steps::writes::{EndedWrite, Fate};
+use crate::phrases::FaultWords;
+use crate::phrases::MACHINE_TITLE;
 use crate::walkthrough::{WhyLine, WhyStep};
 
 /// The list of events has the rest.

@@ -1,6 +1,7 @@
 //! Which events a story tells, and in which order.
 
 use dynamo_analysis::causality::Question;
+use dynamo_analysis::writes::{EndedWrite, Fate};
 use dynamo_check::audit::Anomaly;
 use dynamo_check::diagnosis::Cause;
 use dynamo_core::storage::Removal;
@@ -13,7 +14,6 @@ use itertools::Itertools;
 use super::{Author, puts_in};
 use crate::phrases::{FaultWords, Forms, MACHINE_TITLE};
 use crate::steps::explanation::opening;
-use crate::steps::writes::{EndedWrite, Fate};
 use crate::walkthrough::line::left_by_crash;
 
 /// With at least this many steps before its result, a story leaves out the ends of its faults.

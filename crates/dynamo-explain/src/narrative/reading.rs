@@ -2,14 +2,15 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use dynamo_core::{Change, Duration, Fact, Outcome, RequestId};
-use dynamo_explain::phrases::Names;
-use dynamo_explain::steps::{RunStep, StepKind, Steps};
+use dynamo_analysis::changes::OrderedChanges;
+use dynamo_analysis::effects::{Action, Effect, Effects};
+use dynamo_core::{Duration, RequestId};
+use dynamo_sim::trace::EventId;
 use dynamo_sim::trace::loads::Loads;
-use dynamo_sim::trace::{EventId, Record, Trace};
-use dynamo_sim::{Command, Moment, Run, TraceEvent};
+use dynamo_sim::{Moment, Run, TraceEvent};
 
-use super::effects::{Action, Effect, Effects};
+use crate::phrases::Names;
+use crate::steps::{RunStep, StepKind, Steps};
 
 /// After this many records, those that were unpacked for a lookup are freed.
 const TIDY_EVERY: u32 = 4_096;
@@ -20,13 +21,10 @@ const ROUND_TRIP: Duration = Duration::millis(200);
 
 /// The steps and the effects of a run. Each effect is in exactly one of the three places.
 #[derive(Default)]
-pub struct Reading {
+pub(super) struct Reading {
     pub steps: Steps,
     pub loads: Loads,
-    /// The membership changes that were ordered, and not rejected at once.
-    pub changes: Vec<Change>,
-    /// The moments at which a node has stored news of a membership change, or has finished leaving.
-    pub ring_updates: Vec<Moment>,
+    pub changes: OrderedChanges,
     /// The records with a caption, by the ID of their step.
     pub cues: BTreeMap<EventId, Vec<EventId>>,
     /// The effects of each step, by its index.
@@ -39,7 +37,7 @@ pub struct Reading {
 
 impl Reading {
     /// `own` are the requests that the script names.
-    pub fn of(run: &Run, own: &BTreeSet<RequestId>) -> Self {
+    pub(super) fn of(run: &Run, own: &BTreeSet<RequestId>) -> Self {
         let (names, trace) = (Names::of_setup(&run.script().setup), run.trace());
         let (mut reading, mut effects) = (Reading::default(), Effects::default());
         let (mut lookup, mut workload_keys) = (trace.clone(), BTreeSet::new());
@@ -48,7 +46,7 @@ impl Reading {
             let is_loaded = reading.loads.at(record.moment).is_some();
             reading.steps.see(&lookup, names, (id, record), is_loaded);
             effects.see(&lookup, id, record);
-            reading.see_change(&lookup, record);
+            reading.changes.see(&lookup, record);
             if let TraceEvent::OperationStarted(started) = &record.event
                 && !own.contains(&started.request)
             {
@@ -76,7 +74,7 @@ impl Reading {
     }
 
     /// Takes the transfers up to a moment out of the steps from an index on.
-    pub fn take_transfers(&mut self, first_step: usize, until: Moment) -> Vec<Effect> {
+    pub(super) fn take_transfers(&mut self, first_step: usize, until: Moment) -> Vec<Effect> {
         let is_due = |effect: &mut Effect| {
             matches!(effect.action, Action::Transfer(_) | Action::CopyKept)
                 && effect.moment <= until
@@ -86,28 +84,6 @@ impl Reading {
             taken.extend(effects.extract_if(.., is_due));
         }
         taken
-    }
-
-    fn see_change(&mut self, trace: &Trace, record: &Record) {
-        match &record.event {
-            TraceEvent::CommandApplied { command: Command::Membership { change, .. }, .. } => {
-                self.changes.push(change.clone())
-            }
-            TraceEvent::DiskCompleted { outcome: Outcome::Kept, .. }
-            | TraceEvent::Noted { fact: Fact::Decommissioned, .. } => {
-                self.ring_updates.push(record.moment);
-            }
-            TraceEvent::Noted { fact: Fact::ChangeRefused { change, .. }, .. } => {
-                // A change that fails later is rejected by every node, as each stores its history.
-                let cause = record.cause.and_then(|cause| trace.get(cause));
-                let is_late =
-                    cause.is_some_and(|it| matches!(it.event, TraceEvent::DiskAnswered { .. }));
-                if !is_late && let Some(index) = self.changes.iter().rposition(|it| it == change) {
-                    self.changes.remove(index);
-                }
-            }
-            _ => {}
-        }
     }
 }
 

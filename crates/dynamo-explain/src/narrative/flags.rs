@@ -6,19 +6,20 @@ use dynamo_check::audit::{Anomaly, Audit};
 use dynamo_check::diagnosis::causes_of_flag;
 use dynamo_check::known::Known;
 use dynamo_core::{Key, RequestId};
-use dynamo_explain::notes::{Note, notes};
+use dynamo_explain::notes::Note;
+use dynamo_explain::notes::notes;
 use dynamo_explain::phrases::conflicts;
-use dynamo_explain::steps::naming::{Naming, Style};
 use dynamo_sim::trace::{Access, EventId};
 use dynamo_sim::{Run, View};
 
-use super::story::Row;
+use super::Row;
+use crate::steps::naming::{Naming, Style};
 
 /// The sentences about each flag, by its request and its event.
-pub type Causes = BTreeMap<(RequestId, EventId), Vec<String>>;
+pub(super) type Causes = BTreeMap<(RequestId, EventId), Vec<String>>;
 
 /// Reads the run once, up to the last flag on one of its `own` requests.
-pub fn causes(run: &mut Run, audit: &Audit, own: &BTreeSet<RequestId>) -> Causes {
+pub(super) fn causes(run: &mut Run, audit: &Audit, own: &BTreeSet<RequestId>) -> Causes {
     let (mut known, mut seen) = (Known::new(&run.script().setup), 0);
     let (mut all, mut cursor) = (Causes::new(), run.cursor());
     for flag in audit.flags().iter().filter(|flag| own.contains(&flag.request)) {
@@ -38,7 +39,7 @@ pub fn causes(run: &mut Run, audit: &Audit, own: &BTreeSet<RequestId>) -> Causes
 }
 
 /// The `own` writes that were lost or discarded. That is no step, and can happen at any time.
-pub fn losses(
+pub(super) fn losses(
     run: &Run,
     audit: &Audit,
     view: &View,

@@ -2,20 +2,20 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use dynamo_analysis::effects::{Action, Effect};
+use dynamo_analysis::writes::Fate;
 use dynamo_core::{Key, RequestId, Store};
-use dynamo_explain::phrases::Names;
-use dynamo_explain::steps::naming::{Naming, Style};
-use dynamo_explain::steps::obstacles::kept_copy;
-use dynamo_explain::steps::writes::Fate;
 use dynamo_sim::{View, english};
 
-use super::effects::{Action, Effect};
+use crate::phrases::Names;
+use crate::steps::naming::{Naming, Style};
+use crate::steps::obstacles::kept_copy;
 
 /// More effects than this in one row are counted for each pair of nodes.
 const MOST_LISTED: usize = 8;
 
 /// The sentences for the effects of one row, whose name has the key in `focus`.
-pub fn of(view: &View, focus: Option<&Key>, effects: &[Effect]) -> Vec<String> {
+pub(super) fn of(view: &View, focus: Option<&Key>, effects: &[Effect]) -> Vec<String> {
     if effects.len() > MOST_LISTED {
         return counts(view, effects);
     }
@@ -127,7 +127,7 @@ fn sentence(view: &View, effect: &Effect, what: &str) -> String {
 }
 
 /// Counts the effects of workloads that no row tells.
-pub fn totals(effects: &[Effect]) -> Option<String> {
+pub(super) fn totals(effects: &[Effect]) -> Option<String> {
     let mut counts = BTreeMap::<&str, u32>::new();
     for effect in effects {
         let noun = match effect.action {

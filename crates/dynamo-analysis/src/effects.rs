@@ -5,16 +5,18 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use dynamo_core::id::{Subject, TaskKind};
 use dynamo_core::{Endpoint, Fact, Key, NodeId, Operation, Outcome, RequestId, Store, Versions};
-use dynamo_explain::steps::noted;
-use dynamo_explain::steps::writes::{EndedWrite, Fate};
 use dynamo_sim::trace::{Ended, EventId, Record, Trace};
 use dynamo_sim::{Moment, TraceEvent};
+
+use crate::causality::causes;
+use crate::writes::{EndedWrite, Fate};
 
 /// What one endpoint has done for a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Action {
     /// It stored a put whose client had given up.
     LatePut,
+    /// It stored a hint.
     Hint,
     /// The owner stored a hint, or had no room for it.
     Handoff(Fate),
@@ -24,7 +26,9 @@ pub enum Action {
     HintRerouted,
     /// Without a fate, no record shows how the write ended.
     ReadRepair(Option<Fate>),
+    /// It sent a key in an anti-entropy exchange.
     AntiEntropy(Fate),
+    /// It sent a key to a new owner.
     Transfer(Fate),
     /// It keeps a key that has moved, because an owner has no room to confirm it.
     CopyKept,
@@ -33,10 +37,15 @@ pub enum Action {
 /// An action on one key.
 #[derive(Clone, Debug)]
 pub struct Effect {
+    /// What was done.
     pub action: Action,
+    /// When it ended.
     pub moment: Moment,
+    /// Who did it.
     pub by: Endpoint,
+    /// The node that it was done for.
     pub node: NodeId,
+    /// The key.
     pub key: Key,
     /// The puts whose versions were written.
     pub puts: Vec<RequestId>,
@@ -68,6 +77,7 @@ fn puts(versions: &Versions) -> Vec<RequestId> {
 }
 
 impl Effects {
+    /// Reads the next record.
     pub fn see(&mut self, trace: &Trace, id: EventId, record: &Record) {
         let moment = record.moment;
         match &record.event {
@@ -83,7 +93,8 @@ impl Effects {
                         moment,
                         ((*node).into(), *node, slot.key.clone()),
                     );
-                    (effect.request, effect.puts) = (Some(*request), vec![*request]);
+                    effect.request = Some(*request);
+                    effect.puts = vec![*request];
                 }
             }
             TraceEvent::DiskCompleted {
@@ -94,13 +105,19 @@ impl Effects {
                     self.see_write(&write, record);
                 }
             }
-            _ => self.see_decision(trace, record),
+            TraceEvent::Noted { node, fact } => {
+                self.see_decision(trace, record, (*node).into(), fact)
+            }
+            TraceEvent::ClientNoted { client, fact } => {
+                self.see_decision(trace, record, (*client).into(), fact)
+            }
+            _ => {}
         }
     }
 
-    fn see_decision(&mut self, trace: &Trace, record: &Record) {
-        let Some((by, fact)) = noted(record) else { return };
-        let (moment, route) = (record.moment, |node: &NodeId, key: &Key| (by, *node, key.clone()));
+    fn see_decision(&mut self, trace: &Trace, record: &Record, by: Endpoint, fact: &Fact) {
+        let moment = record.moment;
+        let route = |node: &NodeId, key: &Key| (by, *node, key.clone());
         match fact {
             Fact::HintKept { owner, key } => {
                 let effect = self.add(Action::Hint, moment, route(owner, key));
@@ -158,7 +175,8 @@ impl Effects {
         let repair = &mut self.all[open[position]];
         repair.action = Action::ReadRepair(Some(write.fate));
         repair.store = write.slot.store;
-        (repair.moment, repair.puts) = (moment, puts(write.versions));
+        repair.moment = moment;
+        repair.puts = puts(write.versions);
         // After a failure, a duplicate of the message can still succeed.
         if matches!(write.fate, Fate::Stored | Fate::Redundant) {
             open.remove(position);
@@ -190,9 +208,8 @@ impl Effects {
 
 /// The request whose write a record notes as a hint, and the puts that the hint then has.
 fn hinted(trace: &Trace, record: &Record) -> Option<(Option<RequestId>, Vec<RequestId>)> {
-    let mut causes = std::iter::successors(record.cause, |id| trace.get(*id)?.cause);
-    causes.find_map(|id| {
-        let TraceEvent::DiskCompleted { asked, outcome, .. } = &trace.get(id)?.event else {
+    causes(trace, record.cause?).find_map(|(id, cause)| {
+        let TraceEvent::DiskCompleted { asked, outcome, .. } = &cause.event else {
             return None;
         };
         let (Outcome::Updated { versions, .. } | Outcome::Merged { versions, .. }) = outcome else {

@@ -1,25 +1,24 @@
 //! Whatever starts is told to end: a repair, a membership change or the collection of a tombstone
 //! finishes, fails or waits.
 
-use std::collections::BTreeSet;
-
+use dynamo_analysis::changes::OrderedChanges;
 use dynamo_analysis::condition::Stall;
 use dynamo_core::Change;
-use dynamo_core::membership::{Stage, Stamp};
-use dynamo_explain::phrases::members::completed;
-use dynamo_explain::phrases::{Names, members};
-use dynamo_explain::steps::obstacles::{repair_wait, waits};
-use dynamo_explain::steps::{End, RunStep, StepKind, Steps};
+use dynamo_core::membership::Stage;
 use dynamo_sim::{Moment, Run, View, english};
 
-use super::story::Row;
+use super::Row;
+use crate::phrases::members::completed;
+use crate::phrases::{Names, members};
+use crate::steps::obstacles::{repair_wait, waits};
+use crate::steps::{End, RunStep, StepKind, Steps};
 
 fn row(moment: Moment, name: &str, sentence: String) -> Row {
     Row { sentences: vec![sentence], ..Row::new(moment, name) }
 }
 
 /// The ends of manual repairs, and the tombstones that stay.
-pub fn of_repairs(run: &Run, steps: &Steps, last: &View) -> Vec<Row> {
+pub(super) fn of_repairs(run: &Run, steps: &Steps, last: &View) -> Vec<Row> {
     let (mut rows, mut cursor) = (Vec::new(), run.cursor());
     for ending in steps.endings() {
         let name = match ending.end {
@@ -43,21 +42,19 @@ pub fn of_repairs(run: &Run, steps: &Steps, last: &View) -> Vec<Row> {
 }
 
 /// What the reader has been told of the membership changes.
-pub struct Changes {
-    /// Those that were ordered and not rejected, and have not been told to end.
-    open: Vec<Change>,
-    completed: BTreeSet<Stamp>,
+pub(super) struct Changes {
+    ordered: OrderedChanges,
     /// The sentences about the current stall.
     waits: Vec<String>,
 }
 
 impl Changes {
-    pub fn new(accepted: Vec<Change>) -> Self {
-        Changes { open: accepted, completed: BTreeSet::new(), waits: Vec::new() }
+    pub(super) fn new(ordered: OrderedChanges) -> Self {
+        Changes { ordered, waits: Vec::new() }
     }
 
     /// Adds a new wait to the row of a step, and returns a row for each change that it completes.
-    pub fn follow(
+    pub(super) fn follow(
         &mut self,
         view: &View,
         step: &RunStep,
@@ -80,47 +77,20 @@ impl Changes {
     }
 
     /// A row for each change that has completed while another is still pending.
-    pub fn complete_before_others(&mut self, view: &View) -> Vec<Row> {
-        let mut has_pending = false;
-        for (stamp, entry) in view.newest().history.iter() {
-            has_pending |= entry.stage != Stage::InEffect;
-            // A node has left only once it has dropped its keys.
-            if let Change::Leave(node) = &entry.change
-                && entry.stage == Stage::InEffect
-                && !self.completed.contains(stamp)
-                && view.nodes.get(node).is_some_and(|state| !state.disk.is_empty())
-            {
-                return Vec::new();
-            }
-        }
-        if has_pending { self.complete(view) } else { Vec::new() }
+    pub(super) fn complete_before_others(&mut self, view: &View) -> Vec<Row> {
+        done(view, &self.ordered.take_completed_before_others(view))
     }
 
     fn complete(&mut self, view: &View) -> Vec<Row> {
-        let (known, mut rows) = (view.newest(), Vec::new());
-        for (stamp, entry) in known.history.iter() {
-            if entry.stage == Stage::InEffect
-                && self.completed.insert(*stamp)
-                && let Some(index) = self.open.iter().position(|change| *change == entry.change)
-            {
-                let change = self.open.remove(index);
-                // A rejection is a step, and has its row.
-                if known.rejection(stamp).is_none() {
-                    rows.push(row(view.moment, "done", completed(&change, Names::of(view))));
-                }
-            }
-        }
-        rows
+        done(view, &self.ordered.take_completed(view))
     }
 
     /// The last word on the changes that are left when the run ends.
-    pub fn finish(mut self, view: &View) -> Vec<Row> {
+    pub(super) fn finish(mut self, view: &View) -> Vec<Row> {
         let (mut rows, stall) = (self.complete(view), Stall::of(view));
-        for change in &self.open {
+        for change in self.ordered.open() {
             let name = english::capitalized(&members::change(change, Names::of(view)));
-            let mut entries = view.nodes.keys().flat_map(|it| view.membership(*it).history.iter());
-            let is_stored = entries
-                .any(|(stamp, entry)| entry.change == *change && !self.completed.contains(stamp));
+            let is_stored = self.ordered.is_stored(view, change);
             let sentence = match &stall {
                 _ if !is_stored => format!("{name} has not happened: no node has it on its disk."),
                 Some(stall) => waits(view, change, stall),
@@ -132,6 +102,11 @@ impl Changes {
         }
         rows
     }
+}
+
+fn done(view: &View, changes: &[Change]) -> Vec<Row> {
+    let names = Names::of(view);
+    changes.iter().map(|change| row(view.moment, "done", completed(change, names))).collect()
 }
 
 /// A sentence for each change that is blocked, or queued behind one that is.
