@@ -4,24 +4,26 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use dynamo_core::id::{Subject, TaskKind};
-use dynamo_core::{Endpoint, Fact, Key, NodeId, Operation, Outcome, RequestId, Store, Versions};
+use dynamo_core::{
+    ClientId, Endpoint, Fact, Key, NodeId, Operation, Outcome, RequestId, Store, Versions,
+};
 use dynamo_sim::trace::{Ended, EventId, Record, Trace};
-use dynamo_sim::{Moment, TraceEvent};
+use dynamo_sim::{Moment, Run, TraceEvent};
 
 use crate::causality::causes;
-use crate::writes::{EndedWrite, Fate};
+use crate::writes::{EndedWrite, Fate, sender_keeps_key};
 
 /// What one endpoint has done for a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Action {
-    /// It stored a put whose client had given up.
-    LatePut,
+    /// It stored a put of this client, which had given up.
+    LatePut(ClientId),
     /// It stored a hint.
     Hint,
     /// The owner stored a hint, or had no room for it.
     Handoff(Fate),
-    /// It deleted a hint that the owner had acknowledged.
-    HintDeleted,
+    /// It deleted a hint that the owner had acknowledged, after a write that ended like this.
+    HintDeleted(Fate),
     /// It deleted a hint that it had sent to the key's new owners.
     HintRerouted,
     /// Without a fate, no record shows how the write ended.
@@ -47,14 +49,14 @@ pub struct Effect {
     pub node: NodeId,
     /// The key.
     pub key: Key,
-    /// The puts whose versions were written.
+    /// The puts whose versions were written. For a deleted hint, those that its owner has.
     pub puts: Vec<RequestId>,
-    /// The puts whose versions the node has afterwards, if a task has written them.
-    pub result: Vec<RequestId>,
     /// The request that led to it.
     pub request: Option<RequestId>,
     /// The replica or the hint that a read repair has written.
     pub store: Store,
+    /// Whether the sender of a transfer stays a primary of the key.
+    pub sender_keeps_key: bool,
 }
 
 /// A sender, a receiver and a key.
@@ -68,6 +70,8 @@ pub struct Effects {
     open_repairs: BTreeMap<RequestId, Vec<usize>>,
     unconfirmed: BTreeSet<RequestId>,
     rerouted: BTreeSet<Route>,
+    /// How the last handoff has ended, and the puts whose versions the owner had afterwards.
+    handed_off: BTreeMap<Route, (Fate, Vec<RequestId>)>,
     /// A write to a full disk is repeated at every scan, and told once.
     refused: BTreeSet<Route>,
 }
@@ -89,7 +93,7 @@ impl Effects {
                     && self.unconfirmed.remove(request)
                 {
                     let effect = self.add(
-                        Action::LatePut,
+                        Action::LatePut(request.client),
                         moment,
                         ((*node).into(), *node, slot.key.clone()),
                     );
@@ -125,10 +129,13 @@ impl Effects {
             }
             Fact::HintRerouted { owner, key } => _ = self.rerouted.insert(route(owner, key)),
             Fact::HintDelivered { owner, key } => _ = self.rerouted.remove(&route(owner, key)),
+            Fact::HintDeleted { owner, key } if self.rerouted.contains(&route(owner, key)) => {
+                self.add(Action::HintRerouted, moment, route(owner, key));
+            }
             Fact::HintDeleted { owner, key } => {
-                let is_rerouted = self.rerouted.contains(&route(owner, key));
-                let action = if is_rerouted { Action::HintRerouted } else { Action::HintDeleted };
-                self.add(action, moment, route(owner, key));
+                let handoff = self.handed_off.remove(&route(owner, key));
+                let (fate, stored) = handoff.unwrap_or((Fate::Stored, Vec::new()));
+                self.add(Action::HintDeleted(fate), moment, route(owner, key)).puts = stored;
             }
             Fact::ReadRepair { request, key, node } => {
                 self.open_repairs.entry(*request).or_default().push(self.all.len());
@@ -153,18 +160,18 @@ impl Effects {
             Subject::Poll(_) => return,
         };
         let route = (write.from, write.to, write.slot.key.clone());
+        if let Action::Handoff(fate) = action
+            && let TraceEvent::DiskCompleted { outcome: Outcome::Merged { versions, .. }, .. } =
+                &record.event
+        {
+            self.handed_off.insert(route.clone(), (fate, puts(versions)));
+        }
         match write.fate {
             Fate::Stored => _ = self.refused.remove(&route),
             Fate::DiskFull if self.refused.insert(route.clone()) => {}
             _ => return,
         }
-        let effect = self.add(action, moment, route);
-        effect.puts = puts(write.versions);
-        if let TraceEvent::DiskCompleted { outcome: Outcome::Merged { versions, .. }, .. } =
-            &record.event
-        {
-            effect.result = puts(versions);
-        }
+        self.add(action, moment, route).puts = puts(write.versions);
     }
 
     fn end_repair(&mut self, get: RequestId, write: &EndedWrite<'_>, moment: Moment) {
@@ -192,16 +199,21 @@ impl Effects {
             node,
             key,
             puts: Vec::new(),
-            result: Vec::new(),
             request: None,
             store: Store::Main,
+            sender_keeps_key: false,
         });
         &mut self.all[index]
     }
 
     /// All of them, in the order of time.
-    pub fn finish(mut self) -> Vec<Effect> {
+    pub fn finish(mut self, run: &Run) -> Vec<Effect> {
         self.all.sort_by_key(|effect| effect.moment);
+        let mut cursor = run.cursor();
+        for effect in self.all.iter_mut().filter(|it| matches!(it.action, Action::Transfer(_))) {
+            cursor.seek(run, effect.moment);
+            effect.sender_keeps_key = sender_keeps_key(cursor.view(), effect.by, &effect.key);
+        }
         self.all
     }
 }

@@ -2,9 +2,9 @@
 //! result needs the record in which a disk has stored it.
 
 use dynamo_core::id::{Subject, TaskKind};
-use dynamo_core::{Endpoint, Fact, NodeId, Operation, Outcome, RequestId, Slot, Versions};
-use dynamo_sim::TraceEvent;
+use dynamo_core::{Endpoint, Fact, Key, NodeId, Operation, Outcome, RequestId, Slot, Versions};
 use dynamo_sim::trace::{EventId, Trace};
+use dynamo_sim::{TraceEvent, View};
 
 use crate::causality::causes;
 
@@ -114,4 +114,11 @@ fn own_repair(trace: &Trace, asked: EventId, coordinator: NodeId) -> Option<Requ
         }
         _ => None,
     }
+}
+
+/// Whether the sender of a transfer is still a primary of the key after the membership change.
+pub fn sender_keeps_key(view: &View, sender: Endpoint, key: &Key) -> bool {
+    let ring = view.newest().pending.as_ref().map_or(&view.ring, |pending| &pending.next);
+    let owners = ring.preference(key, view.founding.n());
+    owners.primaries().iter().any(|node| sender == (*node).into())
 }

@@ -199,9 +199,9 @@ fn keys(script: &Script) -> Vec<Key> {
 
 fn row_name(action: Action) -> &'static str {
     match action {
-        Action::LatePut => "late put",
+        Action::LatePut(_) => "late put",
         Action::Hint => "hint",
-        Action::Handoff(_) | Action::HintDeleted | Action::HintRerouted => "handoff",
+        Action::Handoff(_) | Action::HintDeleted(_) | Action::HintRerouted => "handoff",
         Action::ReadRepair(_) => "read repair",
         Action::AntiEntropy(_) => "anti-entropy",
         Action::Transfer(_) | Action::CopyKept => "keys move",

@@ -25,7 +25,7 @@ mod requests;
 mod sentences;
 mod subject;
 mod timeline;
-mod writes;
+pub(crate) mod writes;
 
 use dynamo_analysis::letters::Letters;
 use dynamo_analysis::wait::TimerWait;

@@ -17,20 +17,24 @@ use super::dynamo;
 /// How often one endpoint has done something for another.
 type Counts = BTreeMap<(&'static str, String, String), usize>;
 
-/// The sentences for each kind of event. A sentence can tell two.
-const SENTENCES: [(&str, &str); 8] = [
+/// The sentences for each kind of event. A sentence can tell two. Not all sentences about a read
+/// repair name its coordinator, so those are counted for the repaired node alone.
+const SENTENCES: [(&str, &str); 11] = [
     ("stored hint", "BY stores WHAT as a hint for TO"),
-    ("delivery", "BY delivers WHAT to TO"),
-    ("delivery", "Handoff complete: TO has WHAT, and BY deletes"),
-    ("handoff", "Handoff complete: TO has WHAT, and BY deletes"),
-    ("handoff", "BY deletes its hint of WHAT(?:, which| for) TO"),
-    ("read repair", "Read repair: BY tries to write WHAT to TO"),
-    ("read repair", r"Read repair: BY updates TO with WHAT[.,]"),
-    ("update", r"Read repair: BY updates TO with WHAT[.,]"),
+    ("delivery", "Hinted handoff: BY delivers WHAT to TO"),
+    ("handoff", "Handoff complete: TO (?:already )?has WHAT, and BY deletes"),
+    ("handoff", "BY deletes its hints? for TO, because it has passed WHAT on"),
+    ("read repair", "Read repair cannot update TO with WHAT:"),
+    ("read repair", "Read repair: fallback TO is sent a copy of WHAT for "),
+    ("read repair", "TO (?:updates|tries to update) its own stale replica with WHAT[.,]"),
+    ("read repair", r"TO’s reply was stale, so \w+ (?:updates|tries to update) it with WHAT[.,]"),
+    ("update", r"Read repair: fallback TO is sent a copy of WHAT for \w+, and stores it"),
+    ("update", "TO updates its own stale replica with WHAT[.,]"),
+    ("update", r"TO’s reply was stale, so \w+ updates it with WHAT[.,]"),
 ];
 
 fn told(story: &str) -> Counts {
-    static PATTERNS: LazyLock<[(&str, Regex); 8]> = LazyLock::new(|| {
+    static PATTERNS: LazyLock<[(&str, Regex); SENTENCES.len()]> = LazyLock::new(|| {
         SENTENCES.map(|(kind, sentence)| {
             let pattern = sentence
                 .replace("BY", r"(?<by>\w+)")
@@ -42,8 +46,9 @@ fn told(story: &str) -> Counts {
     let mut counts = Counts::new();
     for (kind, pattern) in &*PATTERNS {
         for found in pattern.captures_iter(story) {
-            let to = if &found["to"] == "itself" { &found["by"] } else { &found["to"] };
-            *counts.entry((kind, found["by"].into(), to.into())).or_default() +=
+            let to = &found["to"];
+            let by = found.name("by").map_or(to, |by| by.as_str());
+            *counts.entry((kind, by.into(), to.into())).or_default() +=
                 found.name("count").map_or(1, |count| count.as_str().parse().unwrap());
         }
     }
@@ -64,7 +69,7 @@ fn happened(run: &Run) -> Counts {
             (_, Some((by, Fact::HintDeleted { owner, .. }))) => count("handoff", by, *owner),
 
             (_, Some((by, Fact::ReadRepair { request, node, .. }))) => {
-                count("read repair", by, *node);
+                count("read repair", (*node).into(), *node);
                 repairs.push(*request);
                 if by == (*node).into() {
                     writes.insert(record.cause.unwrap(), ("update", by));
@@ -74,7 +79,7 @@ fn happened(run: &Run) -> Counts {
                 let (name, message) = run.trace().message(*sent).unwrap();
                 write = match &name.subject {
                     _ if message.as_write().is_none() => None,
-                    Subject::Request(get) if repairs.contains(get) => Some(("update", name.from)),
+                    Subject::Request(get) if repairs.contains(get) => Some(("update", name.to)),
                     Subject::Task(task) if matches!(task.kind, TaskKind::Handoff { .. }) => {
                         Some(("delivery", name.from))
                     }

@@ -68,7 +68,7 @@ fn every_command_value_and_loss_is_told() {
     assert_tells("set r=1 w=3", &["R = 1.", "W = 3."]);
     assert_tells(
         "restart n1 n2 / get k r=4",
-        &["`restart n1` is rejected", "`restart n2`", "r=4` is rejected"],
+        &["“restart n1” was rejected", "“restart n2”", "r=4” was rejected"],
     );
     assert_tells("at 0s put a 1 / at 0s put b 2", &["put a", "A “1”", "put b", "A “2”"]);
     assert_tells("put k a / delete k / get k", &["writes tombstone B", "gets tombstone B"]);
@@ -105,7 +105,11 @@ fn a_request_has_all_its_clauses() {
     );
     assert_textbook(
         "/ isolate n3 n4 / put cart a via n2 / c2 put cart b via n3 / heal / get cart",
-        &["siblings", "n3 and n4 responded", "n1 updates n2 with A and B."],
+        &[
+            "siblings",
+            "n3 and n4 responded",
+            "n2’s reply was stale, so n1 updates it with A and B.",
+        ],
     );
     assert_textbook(
         "/ put k a / c2 get k / delete k / c2 put k eggs / c3 get k",
@@ -121,7 +125,11 @@ fn a_request_has_all_its_clauses() {
 fn a_wrong_result_has_its_cause() {
     assert_textbook(
         "/ crash n3 / put cart milk / wipe n5 / restart all / get cart r=1 via n3",
-        &["n3 responded (R = 1)", "hint for n3 was lost from the disk of n5", "updates itself"],
+        &[
+            "n3 responded (R = 1)",
+            "hint for n3 was lost from the disk of n5",
+            "updates its own stale replica",
+        ],
     );
     assert_textbook(
         "versions=lww / clock n2 -5s / put cart milk via n3 / put cart eggs via n2",
@@ -139,8 +147,13 @@ fn overlapping_changes_end_at_their_own_times() {
         r#"setup textbook nodes=5 key-positions="k: 10" / put k tea / at 3s decommission n1 / at 3s decommission n2"#,
     );
     let line = |part| story.lines().position(|line| line.contains(part)).expect(&story);
-    let order =
-        ["n1 transfers k", "now belongs on n2", "n1 has left", "n2 transfers k", "n2 has left"];
+    let order = [
+        "takes over k from n1",
+        "now belongs on n2",
+        "n1 has left",
+        "takes over k from n2",
+        "n2 has left",
+    ];
     assert!(order.map(line).is_sorted_by(|one, next| one < next), "{story}");
 }
 
@@ -168,15 +181,15 @@ fn the_end_says_what_clients_lost() {
 fn an_attempt_is_no_result() {
     assert_textbook(
         "/ fill n3 / put cart milk / get cart via n3",
-        &["n5 cannot hand off A", "tries to write A to itself, but n3’s disk is full"],
+        &["n5 cannot hand off A", "Read repair cannot update n3 with A: its disk is full"],
     );
     assert_textbook(
         "/ pause n2 / put cart jam via n2 / resume n2",
-        &["times out", "n2 stores A “jam” after all"],
+        &["times out", "n2 stores c1’s write as A “jam” after all"],
     );
     assert_textbook(
         "/ put basket tea / join n6",
-        &["first belongs", "n3 transfers basket to n6", "now belongs on n6, n1 and n2"],
+        &["first belongs", "n6 takes over basket from n3", "now belongs on n6, n1 and n2"],
     );
     assert_textbook("/ isolate n3 / join n6", &["n6 waits for n3, which the others cannot reach"]);
     assert!(!story("setup textbook / partition n2 from n3 / join n6").contains("waits"));
@@ -255,7 +268,7 @@ fn an_automatic_scale_and_the_rule_for_zones_are_named() {
 
 #[test]
 fn a_command_that_does_less_than_it_seems_says_so() {
-    assert_textbook("/ corrupt n4 cart", &["`corrupt n4 cart` is rejected"]);
+    assert_textbook("/ corrupt n4 cart", &["“corrupt n4 cart” was rejected"]);
     let split = |sides| story(&format!("partition {sides} / workload rate=10 length=1s"));
     assert!(split("n1 n2 from n3 n4 n5").contains("sends all clients to n3, n4 and n5"));
     assert!(!split("c1 n1 n2 from n3 n4 n5").contains("sends all clients"));

@@ -59,7 +59,7 @@ impl Reading {
         for cue in reading.steps.cues() {
             reading.cues.entry(cue.step).or_default().push(cue.record);
         }
-        for effect in effects.finish() {
+        for effect in effects.finish(run) {
             let is_own = match effect.request {
                 Some(request) => own.contains(&request),
                 None => !workload_keys.contains(&effect.key),
@@ -96,7 +96,7 @@ fn step_of(steps: &[RunStep], effect: &Effect) -> Option<usize> {
             (Action::Hint, StepKind::Request)
             | (Action::Hint | Action::ReadRepair(_), StepKind::ReadRepair) => has_request(),
             (Action::Hint, StepKind::Hint)
-            | (Action::Handoff(_) | Action::HintDeleted, StepKind::Handoff) => has_begun,
+            | (Action::Handoff(_) | Action::HintDeleted(_), StepKind::Handoff) => has_begun,
             // Its step begins only when the first write is acknowledged.
             (Action::AntiEntropy(_), StepKind::Repair) => {
                 step.start.time <= effect.moment.time + ROUND_TRIP

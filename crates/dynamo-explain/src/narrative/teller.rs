@@ -11,11 +11,11 @@ use dynamo_sim::{Run, TraceEvent, View};
 use super::flags::Causes;
 use super::reading::Reading;
 use super::{MOST_LISTED, Row, list};
-use crate::phrases::{Names, refused};
+use crate::phrases::Names;
 use crate::steps::naming::{Naming, Style};
 use crate::steps::obstacles::one_sided;
 use crate::steps::outcome::Report;
-use crate::steps::{RunStep, StepKind, StepSubject, noted, sentence};
+use crate::steps::{Narrator, RunStep, StepKind, StepSubject, noted, sentence};
 
 const HOW_TO_PLACE: &str =
     "To use both sides, name clients in the partition, as in `partition c1 n1 from c2 n2`.";
@@ -129,13 +129,10 @@ impl Teller<'_> {
         for id in cues.chain([step.record]).collect::<BTreeSet<_>>() {
             let Some(record) = self.run.trace().get(id) else { continue };
             match &record.event {
-                TraceEvent::CommandRefused { command, why, .. } => {
+                TraceEvent::CommandRefused { .. } => {
                     row.is_flagged = true;
-                    row.add([format!(
-                        "`{}` is rejected. {}",
-                        names.command(command),
-                        refused(why, names)
-                    )]);
+                    // The caption leaves the command to the picture, and the log names it.
+                    row.add(Narrator::new(self.run.trace(), id, names).sentence());
                 }
                 _ if record.moment <= step.end => row.add(self.caption(step, id)),
                 _ => {}

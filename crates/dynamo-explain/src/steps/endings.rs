@@ -14,8 +14,8 @@ use dynamo_sim::trace::EventId;
 use dynamo_sim::{Command, Moment, TraceEvent, View, english};
 
 use super::narrator::named;
-use super::repair::refused;
 use super::timeline::{At, Timeline};
+use super::writes::anti_entropy_refused;
 use crate::phrases::key_words;
 use crate::phrases::obstacle_predicate;
 
@@ -255,7 +255,7 @@ impl Ending {
                 )
             }
             End::RepairCrashed => format!("The repair on {name} failed, because {name} crashed."),
-            End::ExchangeRefused => refused(&name),
+            End::ExchangeRefused => anti_entropy_refused(&name),
             End::ExchangesOverlapped { keys, ref nodes } => format!(
                 "Overlapping exchanges have repaired {} on {}.",
                 english::counted(keys, "key"),

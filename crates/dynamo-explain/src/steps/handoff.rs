@@ -3,12 +3,10 @@
 use dynamo_analysis::account::Account;
 use dynamo_analysis::account::Claim;
 use dynamo_analysis::account::MessageObstacle;
-use dynamo_analysis::writes::Fate;
 use dynamo_core::id::TaskKind;
 use dynamo_core::message::{MessageName, Write};
 use dynamo_core::{Endpoint, Fact, Key, Message, NodeId, Operation, Outcome, Strictness};
 use dynamo_sim::trace::{EventId, Record, Trace};
-use dynamo_sim::transcript::stores_hint;
 use dynamo_sim::{TraceEvent, View, hold};
 
 use super::narrator::{MOST_READ, Narrator};
@@ -16,6 +14,7 @@ use super::subject::{StepKind, StepSubject};
 use super::timeline::{At, Timeline};
 use crate::claims::Fragment;
 use crate::claims::Words;
+use super::writes::WriteWords;
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Handoff {
@@ -150,29 +149,20 @@ pub(super) fn stored(
     what: &str,
     owner: NodeId,
 ) -> String {
-    let stores = stores_hint(what, it.names.node(owner));
+    let hint = WriteWords::one(&it.names.endpoint(by), &it.names.node(owner), what).hint();
     let reason = reason.map(|it| it + ": ").unwrap_or_default();
-    format!("{reason}{} {stores}.", it.names.endpoint(by))
+    format!("{reason}{hint}")
 }
 
 pub(super) fn delivery(it: &Narrator<'_>, name: &MessageName, write: &Write) -> String {
     let sent = it.data(&write.slot.key, Some(&write.versions));
     let [from, to] = [name.from, name.to].map(|end| it.names.endpoint(end));
-    match it.fate(&name.subject, name.to) {
-        Some(Fate::Stored | Fate::Redundant) => {
-            format!("Hinted handoff: {from} delivers {sent} to {to}.")
-        }
-        Some(Fate::DiskFull) => format!("{from} cannot hand off {sent}: {to}’s disk is full."),
-        Some(Fate::Lost) | None => format!("Hinted handoff: {from} sends {sent} to {to}."),
-    }
+    WriteWords::one(&from, &to, &sent).handoff(it.fate(&name.subject, name.to))
 }
 
 pub(super) fn complete(it: &Narrator<'_>, by: &str, owner: NodeId, key: &Key) -> Option<String> {
     if is_redirected(it.trace, it.id) {
-        let owner = it.names.node(owner);
-        return Some(format!(
-            "{by} deletes its hint for {owner}, because it has passed the data on to other nodes."
-        ));
+        return Some(WriteWords::one(by, &it.names.node(owner), "the data").hint_redirected());
     }
     let has_changed = it.earlier().find_map(|record| match &record.event {
         TraceEvent::DiskCompleted { asked, node, outcome: Outcome::Merged { changed, .. } }
@@ -183,9 +173,9 @@ pub(super) fn complete(it: &Narrator<'_>, by: &str, owner: NodeId, key: &Key) ->
         }
         _ => None,
     });
-    let has = if has_changed == Some(false) { "already has" } else { "has" };
-    let (stored, owner) = (it.replica(owner.into(), key)?, it.names.node(owner));
-    Some(format!("Handoff complete: {owner} {has} {stored}, and {by} deletes its hint."))
+    let stored = it.replica(owner.into(), key)?;
+    let was_redundant = has_changed == Some(false);
+    Some(WriteWords::one(by, &it.names.node(owner), &stored).handoff_complete(was_redundant))
 }
 
 /// Whether the hint that a record deletes went to other nodes than its owner.

@@ -6,7 +6,7 @@ use dynamo_analysis::gossip::Spread;
 use dynamo_analysis::overview::rebalance::Rebalance;
 use dynamo_analysis::overview::shares::Shares;
 use dynamo_analysis::overview::{GossipHop, Telling};
-use dynamo_analysis::writes::Fate;
+use dynamo_analysis::writes::sender_keeps_key;
 use dynamo_core::id::TaskKind;
 use dynamo_core::message::MessageName;
 use dynamo_core::{Change, Endpoint, Fact, Key, Message, NodeId, Operation};
@@ -17,6 +17,7 @@ use super::narrator::{Narrator, named, noted};
 use super::obstacles::waits;
 use super::subject::{StepKind, StepSubject};
 use super::timeline::{At, Timeline};
+use super::writes::WriteWords;
 use crate::phrases::members::{self, completed};
 use crate::phrases::overview::{news, unit};
 use crate::phrases::{key_words, length};
@@ -97,22 +98,10 @@ pub(super) fn is_transfer(message: &Message) -> bool {
 
 /// A key on its way to a new owner, which may replace the sender.
 pub(super) fn transfer(narrator: &Narrator<'_>, name: &MessageName, key: &Key) -> Option<String> {
-    let view = narrator.view?;
-    let ring = view.newest().pending.as_ref().map_or(&view.ring, |pending| &pending.next);
-    let owners = ring.preference(key, view.founding.n());
-    let keeps_key = owners.primaries().iter().any(|node| name.from == (*node).into());
+    let keeps_key = sender_keeps_key(narrator.view?, name.from, key);
     let [from, to] = [name.from, name.to].map(|end| narrator.names.endpoint(end));
     let fate = narrator.fate(&name.subject, name.to);
-    Some(match keeps_key {
-        _ if fate == Some(Fate::DiskFull) => {
-            format!("{from} cannot transfer {}: {to}’s disk is full.", key_words(key))
-        }
-        _ if matches!(fate, Some(Fate::Lost) | None) => {
-            format!("{from} sends {} to {to}.", key_words(key))
-        }
-        true => format!("{from} copies {} to its new replica {to}.", key_words(key)),
-        false => format!("{to} takes over {} from {from}.", key_words(key)),
-    })
+    Some(WriteWords::one(&from, &to, &key_words(key)).transfer(fate, keeps_key))
 }
 
 /// A caption is about all nodes, and a diagram about one.

@@ -12,6 +12,7 @@ use super::narrator::{Narrator, nodes, noted};
 use super::obstacles::kept_copy;
 use super::subject::{StepKind, StepSubject};
 use super::timeline::{At, RunStep, Timeline};
+use super::writes::{ReadRepairWords, RepairTarget, anti_entropy_refused};
 use crate::phrases::{key_words, length};
 
 /// The children of a node in a Merkle tree.
@@ -154,20 +155,18 @@ pub(super) fn read_repair(
     let owner = get.and_then(|get| get.replicas.iter().find(|asked| asked.node == node)?.hint());
     let stale = it.step.map_or(std::slice::from_ref(&node), |step| &step.nodes);
     let fate = |node: &NodeId| it.fate(&request.into(), (*node).into());
-    if let Some(full) = stale.iter().find(|node| fate(node) == Some(Fate::DiskFull)) {
-        return format!("Read repair cannot update {}: its disk is full.", it.names.node(*full));
-    }
-    let is_stored =
-        stale.iter().all(|node| matches!(fate(node), Some(Fate::Stored | Fate::Redundant)));
-    let updates = if is_stored { "updates" } else { "tries to update" };
-    match (nodes(it.names, stale), stale.len()) {
-        (all, 2..) => format!("Read repair: {all} were stale, so {by} {updates} them."),
-        (fallback, _) if let Some(owner) = owner => {
-            format!("Read repair: fallback {fallback} is sent a copy for {}.", it.names.node(owner))
-        }
-        _ if actor == node.into() => format!("Read repair: {by} {updates} its own stale replica."),
-        (node, _) => format!("Read repair: {node}’s reply was stale, so {by} {updates} it."),
-    }
+    let target = match owner {
+        _ if stale.len() > 1 => RepairTarget::Several,
+        Some(owner) => RepairTarget::Fallback(it.names.node(owner)),
+        None if actor == node.into() => RepairTarget::Own,
+        None => RepairTarget::Other,
+    };
+    let is_stored = |node: &NodeId| matches!(fate(node), Some(Fate::Stored | Fate::Redundant));
+    let (stale, fate) = match stale.iter().find(|node| fate(node) == Some(Fate::DiskFull)) {
+        Some(full) => (it.names.node(*full), Some(Fate::DiskFull)),
+        None => (nodes(it.names, stale), stale.iter().all(is_stored).then_some(Fate::Stored)),
+    };
+    ReadRepairWords { by: &by, stale: &stale, target, what: None }.sentence(fate)
 }
 
 /// A message of an exchange: the first one with hashes, or the first with a key.
@@ -186,7 +185,7 @@ pub(super) fn synchronized(
 ) -> Option<String> {
     // A node notes the repair of a key even if its disk has refused it.
     if EndedWrite::behind(it.trace, it.id).is_some_and(|write| write.fate == Fate::DiskFull) {
-        return Some(refused(&it.names.endpoint(by)));
+        return Some(anti_entropy_refused(&it.names.endpoint(by)));
     }
     let (own, other) = (it.replica(by, key)?, it.replica(with.into(), key)?);
     let in_step = it.step.map_or(0, |step| it.id.0 - step.id.0) as usize;
@@ -208,14 +207,10 @@ pub(super) fn synchronized(
     })
 }
 
-pub(super) fn refused(node: &str) -> String {
-    format!("Anti-entropy cannot repair {node}: its disk is full.")
-}
-
 /// What a full disk has prevented.
 pub(super) fn no_room(narrator: &Narrator<'_>, by: &str) -> String {
     match EndedWrite::behind(narrator.trace, narrator.id) {
-        Some(write) if write.repairer().is_some() => refused(by),
+        Some(write) if write.repairer().is_some() => anti_entropy_refused(by),
         Some(write) if write.is_cleanup() => {
             kept_copy(&narrator.names.endpoint(write.from), &key_words(&write.slot.key), by)
         }

@@ -13,6 +13,7 @@ use crate::phrases::{Names, ended_after, key_words, listed};
 use crate::steps::naming::{self, Style, Version};
 use crate::steps::narrator::{MOST_READ, Narrator, few, quoted, written};
 use crate::steps::outcome::Report;
+use crate::steps::writes::late_put;
 use crate::steps::{RunStep, StepKind, StepSubject, handoff};
 
 fn batch<'a>(it: &Narrator<'a>) -> Option<&'a RunStep> {
@@ -55,10 +56,7 @@ pub(crate) fn write(
                 && end < it.id
             {
                 let (node, version) = (it.names.node(node), naming.name(&slot.key, &[*request]));
-                return Some(format!(
-                    "{node} stores {}’s write as {version} after all.",
-                    request.client
-                ));
+                return Some(late_put(&node, request.client, &version));
             }
             let (number, value) = ((it.letters)(&slot.key).index(*request), value.as_ref());
             let label = it.names.label(*request);
