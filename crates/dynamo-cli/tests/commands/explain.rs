@@ -78,7 +78,7 @@ fn every_command_value_and_loss_is_told() {
     );
     assert_tells(
         "put basket a / wipe n1 n2 n3",
-        &["disks are wiped", "! 3.000s  lost write", "A “a”"],
+        &["disks are wiped", "! 3.000s  lost write basket", "So c1’s acknowledged A was lost"],
     );
     assert_tells("setup versions=lww / put k a / c2 put k b", &["A “a” to k loses to B “b”"]);
     assert_tells("put k a / until 1ms", &["The run ends before the response."]);
@@ -139,6 +139,16 @@ fn a_wrong_result_has_its_cause() {
         "versions=clocks / put cart milk via n2 / c2 put cart eggs via n2",
         &["B overwrites A", "lost write", "Plain vector clocks cannot"],
     );
+}
+
+#[test]
+fn a_wrong_result_opens_as_on_the_page() {
+    assert_textbook(STALE, &["Stale read", "n3 was down", "So c1’s get missed B: the quorums"]);
+    // Later results are not replayed, and so name no fault.
+    let gets = " / get x via n3".repeat(22);
+    let many = story(&format!("setup textbook read-repair=off {STALE}{gets}"));
+    assert_eq!(many.matches("c1’s get missed B").count(), 23, "{many}");
+    assert_eq!(many.matches("So c1’s get missed B").count(), 20, "{many}");
 }
 
 #[test]

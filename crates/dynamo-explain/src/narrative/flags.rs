@@ -2,40 +2,71 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use dynamo_check::audit::{Anomaly, Audit};
+use dynamo_check::audit::Anomaly;
+use dynamo_check::audit::Audit;
 use dynamo_check::diagnosis::causes_of_flag;
 use dynamo_check::known::Known;
+use dynamo_analysis::causality::Question;
+use dynamo_check::audit::Flag;
+use dynamo_check::diagnosis::diagnose;
 use dynamo_core::{Key, RequestId};
-use dynamo_explain::notes::Note;
-use dynamo_explain::notes::notes;
-use dynamo_explain::phrases::conflicts;
 use dynamo_sim::trace::{Access, EventId};
 use dynamo_sim::{Run, View};
 
 use super::Row;
+use crate::notes::{Note, notes};
+use crate::phrases::conflicts;
+use crate::steps::explanation::opening;
 use crate::steps::naming::{Naming, Style};
+use crate::walkthrough::sources;
+
+/// Each diagnosis replays the run, so only those of the first wrong results get replays.
+const MOST_REPLAYED: usize = 20;
 
 /// The sentences about each flag, by its request and its event.
 pub(super) type Causes = BTreeMap<(RequestId, EventId), Vec<String>>;
 
 /// Reads the run once, up to the last flag on one of its `own` requests.
 pub(super) fn causes(run: &mut Run, audit: &Audit, own: &BTreeSet<RequestId>) -> Causes {
-    let (mut known, mut seen) = (Known::new(&run.script().setup), 0);
-    let (mut all, mut cursor) = (Causes::new(), run.cursor());
+    let mut known = Known::new(&run.script().setup);
+    let mut seen = 0;
+    let mut cursor = run.cursor();
+    let mut all = Causes::new();
     for flag in audit.flags().iter().filter(|flag| own.contains(&flag.request)) {
         let Some(record) = run.trace().get(flag.event) else { continue };
         let end = flag.event.0 as usize + 1;
         run.trace().show(seen, end, |id, record| known.see(id, record));
         seen = end;
         cursor.seek(run, record.moment);
-        let view = cursor.view();
-        let version = |put| Naming::new(view, Style::Nouns).of_put(put);
-        let causes = causes_of_flag(run, audit, (view, &known), flag);
-        let notes = notes(run.trace(), view, &causes, &version);
-        all.insert((flag.request, flag.event), notes.iter().map(Note::sentence).collect());
+        let sentences = why(run, audit, (cursor.view(), &known), flag, all.len() < MOST_REPLAYED);
+        all.insert((flag.request, flag.event), sentences);
         run.tidy();
     }
     all
+}
+
+/// The opening of "Why?", and then the sentences of the diagnosis. Without replays, the opening is
+/// the one that the page shows before its own, and names no fault.
+fn why(
+    run: &Run,
+    audit: &Audit,
+    (view, known): (&View, &Known),
+    flag: &Flag,
+    may_replay: bool,
+) -> Vec<String> {
+    let version = |put| Naming::new(view, Style::Nouns).of_put(put);
+    let question = Question::Event(flag.event);
+    // One fault can lose several writes, but the replays test only one of them.
+    let is_tested = may_replay && sources::flag(audit, &question).as_ref() == Some(flag);
+    let (opening, causes) = if is_tested {
+        let diagnosis = diagnose(run, audit, &question);
+        let (opening, _) = opening::of_diagnosis(run.trace(), view, flag, &diagnosis);
+        (opening, diagnosis.causes)
+    } else {
+        (opening::of_flag(view, flag, &[]), causes_of_flag(run, audit, (view, known), flag))
+    };
+    let notes = notes(run.trace(), view, &causes, &version);
+    [opening].into_iter().chain(notes.iter().map(Note::sentence)).collect()
 }
 
 /// The `own` writes that were lost or discarded. That is no step, and can happen at any time.
@@ -46,38 +77,22 @@ pub(super) fn losses(
     own: &BTreeSet<RequestId>,
     causes: &Causes,
 ) -> Vec<Row> {
-    let (mut rows, naming) = (Vec::new(), Naming::new(view, Style::Values));
-    let mut add = |name: &str,
-                   event: EventId,
-                   (key, put): (&Key, RequestId),
-                   fate: &str,
-                   cause: &[String]| {
-        if own.contains(&put)
-            && let Some(record) = run.trace().get(event)
-        {
-            let mut row = Row::new(record.moment, name);
-            row.add([format!(
-                "{}’s write of {} to {key} {fate}.",
-                put.client,
-                naming.name(key, &[put])
-            )]);
-            row.add(cause.iter().cloned());
-            rows.push(Row { is_flagged: true, ..row });
-        }
+    let naming = Naming::new(view, Style::Values);
+    let row = |name: &str, event: EventId, sentences: Vec<String>| {
+        let moment = run.trace().get(event)?.moment;
+        Some(Row { sentences, is_flagged: true, ..Row::new(moment, name) })
     };
+    let write = |key: &Key, put: RequestId| {
+        format!("{}’s write of {} to {key}", put.client, naming.name(key, &[put]))
+    };
+    let mut rows = Vec::new();
     let discards = audit.discards(usize::MAX);
-    for discard in discards {
-        let fate = format!(
-            "loses to {} under last write wins",
-            naming.name(&discard.key, &[discard.winner])
-        );
-        add(
-            "discarded",
-            discard.event,
-            (&discard.key, discard.write),
-            &fate,
-            discard.skew(audit).map(|skew| conflicts::skew(view, skew) + ".").as_slice(),
-        );
+    for discard in discards.iter().filter(|discard| own.contains(&discard.write)) {
+        let loser = write(&discard.key, discard.write);
+        let winner = naming.name(&discard.key, &[discard.winner]);
+        let mut sentences = vec![format!("{loser} loses to {winner} under last write wins.")];
+        sentences.extend(discard.skew(audit).map(|skew| conflicts::skew(view, skew) + "."));
+        rows.extend(row("discarded", discard.event, sentences));
     }
     let lost = audit.flags().iter().filter(|flag| flag.anomaly == Anomaly::LostWrite);
     // A write that a lost one had replaced is not worth a line.
@@ -87,12 +102,15 @@ pub(super) fn losses(
             covered.extend(replaces);
         }
     }
-    for flag in lost.filter(|flag| !covered.contains(&flag.write)) {
-        let cause = causes.get(&(flag.request, flag.event)).map_or(&[][..], Vec::as_slice);
-        let write = (&flag.key, flag.write);
-        add("lost write", flag.event, write, "was acknowledged, but is on no disk", cause);
+    for flag in lost.filter(|flag| own.contains(&flag.write) && !covered.contains(&flag.write)) {
+        let why = causes.get(&(flag.request, flag.event)).cloned().unwrap_or_default();
+        if let Some(mut loss) = row("lost write", flag.event, why) {
+            loss.name_key(&flag.key);
+            rows.push(loss);
+        }
         if let Some(event) = flag.recovered {
-            add("recovered", event, write, "is on a disk again", &[]);
+            let sentence = format!("{} is on a disk again.", write(&flag.key, flag.write));
+            rows.extend(row("recovered", event, vec![sentence]));
         }
     }
     rows
