@@ -29,3 +29,4 @@ pub(crate) use members::departed;
 pub use members::has_departed;
 pub use remedies::ending_commands;
 pub(crate) use tombstones::Tombstones;
+pub use tombstones::fenced_holders;

@@ -1,9 +1,10 @@
-//! The tombstones that have been garbage-collected, which no later view shows.
+//! The tombstones that have been garbage-collected, which no later view shows, and the copies that
+//! matter for their collection.
 
 use dynamo_core::storage::Removal;
-use dynamo_core::{Key, Operation, Outcome, Versions};
+use dynamo_core::{Key, NodeId, Operation, Outcome, Versions};
 use dynamo_sim::trace::{EventId, Record, Trace};
-use dynamo_sim::{Moment, TraceEvent};
+use dynamo_sim::{Moment, TraceEvent, View};
 
 #[derive(Clone, Debug)]
 struct Tombstone {
@@ -71,4 +72,18 @@ impl Tombstones {
             (moment <= now).then_some((record, &tombstone.versions))
         })
     }
+}
+
+/// The fenced nodes that still have a replica or a hint of a key. They are not asked for a vote.
+pub fn fenced_holders(view: &View, key: &Key) -> Vec<NodeId> {
+    // A node that is gone has not heard of its own fence.
+    let is_fenced = |node| view.nodes.keys().any(|it| view.membership(*it).history.is_fenced(node));
+    let mut holders = Vec::new();
+    for (node, state) in view.nodes.iter() {
+        let has_copy = state.replica(key).is_some() || state.hints().any(|(_, of, _)| of == key);
+        if has_copy && is_fenced(*node) {
+            holders.push(*node);
+        }
+    }
+    holders
 }

@@ -252,6 +252,19 @@ fn a_wait_is_told_once() {
 }
 
 #[test]
+fn a_tombstone_is_collected_without_a_fenced_node() {
+    let removed = "/ put basket milk w=3 / crash n3 / remove n3 / delete basket";
+    let fence = "n1 fences the former member n3 to collect tombstones. If n3 returns, it discards its data.";
+    let collection = "n3 is fenced and its copy is ignored, so n1, n4 and n2 drop the tombstone";
+    assert_textbook(&format!("{removed} / until 80s"), &["has not agreed", fence, collection]);
+    assert_textbook(
+        &format!("{removed} / at 80s restart n3 / until 120s"),
+        &[collection, "n3 has discarded all its data"],
+    );
+    assert_textbook("/ put basket milk / delete basket / until 80s", &["No node has an older"]);
+}
+
+#[test]
 fn results_are_those_on_the_disks() {
     let split = story(
         "setup textbook / put cart milk / partition n1 n2 from n3 n4 n5 / put cart eggs via n3 / c2 put cart tea via n1 / heal",

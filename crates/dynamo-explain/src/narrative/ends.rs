@@ -17,7 +17,7 @@ fn row(moment: Moment, name: &str, sentence: String) -> Row {
     Row { sentences: vec![sentence], ..Row::new(moment, name) }
 }
 
-/// The ends of manual repairs, and the tombstones that stay.
+/// The ends of manual repairs, the tombstones that stay, and fences.
 pub(super) fn of_repairs(run: &Run, steps: &Steps, last: &View) -> Vec<Row> {
     let (mut rows, mut cursor) = (Vec::new(), run.cursor());
     for ending in steps.endings() {
@@ -25,6 +25,7 @@ pub(super) fn of_repairs(run: &Run, steps: &Steps, last: &View) -> Vec<Row> {
             End::Repaired { .. } => "repair ends",
             End::RepairFailed { .. } | End::RepairCrashed => "repair fails",
             End::TombstonesStay { .. } => "tombstone",
+            End::Fenced { .. } | End::FenceLifted => "fence",
             // Their writes are told as effects.
             End::ExchangeRefused | End::ExchangesOverlapped { .. } => continue,
         };

@@ -1,5 +1,5 @@
-//! How repairs end, and why a tombstone is not collected. None of this is a step. The page's
-//! captions and `dynamo explain` read the same endings.
+//! How repairs end, why a tombstone is not collected, and the fences that let it be. None of this is
+//! a step. The page's captions and `dynamo explain` read the same endings.
 //!
 //! A node counts the differences that it has found, even if a disk refuses them or another exchange
 //! finds them too. So the keys are counted here, where they reach a disk.
@@ -48,6 +48,10 @@ pub enum End {
     ExchangesOverlapped { keys: usize, nodes: Vec<NodeId> },
     /// The tombstones of these keys stay, because the `voter` has not agreed.
     TombstonesStay { keys: Vec<Key>, voter: NodeId },
+    /// The node has fenced this former member, which no longer blocks tombstones.
+    Fenced { former: NodeId },
+    /// The node was fenced, and has discarded its data.
+    FenceLifted,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -131,6 +135,10 @@ impl Endings {
                     self.announce(line, at, node, End::TombstonesStay { keys, voter });
                 }
             }
+            Fact::Fences { node: former } if !at.is_loaded => {
+                self.announce(line, at, node, End::Fenced { former });
+            }
+            Fact::FenceLifted if !at.is_loaded => self.announce(line, at, node, End::FenceLifted),
             Fact::TombstoneCollected { ref key } => self.vetoes.retain(|(_, other)| other != key),
             _ => {}
         }
@@ -271,6 +279,18 @@ impl Ending {
                     .unwrap_or_default();
                 format!("{subject}, because {} {fault}has not agreed.", view.name(voter))
             }
+            End::Fenced { former } => fenced(&name, &view.name(former)),
+            End::FenceLifted => fence_lifted(&name),
         }
     }
+}
+
+pub(super) fn fenced(by: &str, former: &str) -> String {
+    format!(
+        "{by} fences the former member {former} to collect tombstones. If {former} returns, it discards its data."
+    )
+}
+
+pub(super) fn fence_lifted(node: &str) -> String {
+    format!("{node} has discarded all its data and may join again.")
 }

@@ -1,6 +1,7 @@
 //! Read repair, anti-entropy and the collection of tombstones. An exchange is two steps: the trees
 //! differ, and the replicas agree again.
 
+use dynamo_analysis::condition::fenced_holders;
 use dynamo_analysis::writes::{EndedWrite, Fate};
 use dynamo_core::collections::Set;
 use dynamo_core::message::Found;
@@ -239,8 +240,8 @@ pub(super) fn cost(it: &Narrator<'_>, by: Endpoint, with: NodeId, counts: [u32; 
 }
 
 pub(super) fn collected(it: &Narrator<'_>, by: Endpoint, key: &Key) -> String {
-    let cause = match it.view.map(|it| it.settings.config.gc_grace) {
-        Some(Some(grace)) => {
+    let cause = match it.view.map(|view| (view, view.settings.config.gc_grace)) {
+        Some((_, Some(grace))) => {
             let grace = match grace.as_micros() {
                 micros @ 1.. if micros.is_multiple_of(1_000_000) => {
                     format!("{} s", micros / 1_000_000)
@@ -249,7 +250,11 @@ pub(super) fn collected(it: &Narrator<'_>, by: Endpoint, key: &Key) -> String {
             };
             format!("The grace period of {grace} expired, so")
         }
-        Some(None) => "No node has an older version, so".into(),
+        Some((view, None)) => match &fenced_holders(view, key)[..] {
+            [] => "No node has an older version, so".into(),
+            [node] => format!("{} is fenced and its copy is ignored, so", view.name(*node)),
+            all => format!("{} are fenced and their copies are ignored, so", nodes(it.names, all)),
+        },
         None => "Garbage collection:".into(),
     };
     let ((who, count), key) = (affected(it, by), key_words(key));

@@ -13,7 +13,7 @@ use dynamo_sim::{Time, TraceEvent, View, english};
 
 use super::narrator::Narrator;
 use super::requests::captions as requests;
-use super::{faults, forwarding, handoff, membership, messages, quorum, repair};
+use super::{endings, faults, forwarding, handoff, membership, messages, quorum, repair};
 use crate::phrases::members::{self, bad_change};
 use crate::phrases::{command_words, key_words, length, recovery_found, refusal};
 
@@ -360,15 +360,12 @@ pub(crate) fn decision(it: &Narrator<'_>, actor: Endpoint, fact: &Fact) -> Optio
             format!("{by} lost the ring with its disk, and fetches it before serving requests.")
         }
         Fact::RingFetched { .. } => format!("{by} is back, without its data."),
-        Fact::Fences { node } => format!(
-            "{by} fences the former member {}, so tombstones can be collected without it.",
-            name(node)
-        ),
+        Fact::Fences { node } => endings::fenced(by, &name(node)),
         Fact::Discards { key } => format!(
             "{by} discards {}: it is fenced, and the key may have been deleted.",
             key_words(key)
         ),
-        Fact::FenceLifted => format!("{by} has discarded all its data and may join again."),
+        Fact::FenceLifted => endings::fence_lifted(by),
         Fact::RepairStarted { peers } => {
             format!("{by} starts a repair of its ranges with {}.", english::counted(*peers, "node"))
         }
