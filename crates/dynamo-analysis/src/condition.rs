@@ -29,4 +29,4 @@ pub(crate) use members::departed;
 pub use members::has_departed;
 pub use remedies::ending_commands;
 pub(crate) use tombstones::Tombstones;
-pub use tombstones::fenced_holders;
+pub use tombstones::{fenced_holders, hint_owners};

@@ -42,6 +42,12 @@ fn a_tombstone_is_collected_without_a_fenced_node() {
 }
 
 #[test]
+fn a_tombstone_stays_for_a_hint() {
+    let all = captions(&played(" / put k milk / crash n4 / delete k / wait 35s"));
+    assert_says(&all, "The tombstone of k stays, because n1 has a hint for n4, which is down.");
+}
+
+#[test]
 fn a_version_is_named_with_what_tells_it_apart() {
     let deleted = played(" / put k a / c2 get k / delete k / c2 put k b / c3 get k");
     assert_says(&caption(&deleted), "c3 gets tombstone B and C:");

@@ -1,6 +1,8 @@
 //! The tombstones that have been garbage-collected, which no later view shows, and the copies that
 //! matter for their collection.
 
+use std::collections::BTreeSet;
+
 use dynamo_core::storage::Removal;
 use dynamo_core::{Key, NodeId, Operation, Outcome, Versions};
 use dynamo_sim::trace::{EventId, Record, Trace};
@@ -86,4 +88,17 @@ pub fn fenced_holders(view: &View, key: &Key) -> Vec<NodeId> {
         }
     }
     holders
+}
+
+/// The nodes for which a holder has hints of these keys, if it has one of every key. A node with a
+/// hint votes against the collection of the key's tombstone.
+pub fn hint_owners(view: &View, holder: NodeId, keys: &[Key]) -> Option<BTreeSet<NodeId>> {
+    let state = view.nodes.get(&holder)?;
+    let mut owners = BTreeSet::new();
+    let mut without_hint: BTreeSet<&Key> = keys.iter().collect();
+    for (owner, key, _) in state.hints().filter(|(_, key, _)| keys.contains(key)) {
+        owners.insert(owner);
+        without_hint.remove(key);
+    }
+    without_hint.is_empty().then_some(owners)
 }

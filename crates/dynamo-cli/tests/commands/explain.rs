@@ -241,6 +241,11 @@ fn a_wait_is_told_once() {
             "n1 is down and has not agreed",
         ),
         (
+            "put k milk / crash n4 / delete k / wait 35s",
+            "stays",
+            "The tombstone of k stays, because n1 has a hint for n4, which is down.",
+        ),
+        (
             "put basket tea / fill n1 / join n6",
             "cannot",
             "n3 keeps its old copy of basket, because n1 is full",

@@ -7,6 +7,7 @@
 use dynamo_analysis::condition::write_obstacle;
 use dynamo_analysis::writes::EndedWrite;
 use dynamo_analysis::writes::Fate;
+use dynamo_analysis::condition::hint_owners;
 use dynamo_core::collections::Set;
 use dynamo_core::fact::ExchangeEnd;
 use dynamo_core::{Fact, Key, NodeId, Outcome};
@@ -274,15 +275,30 @@ impl Ending {
                     [key] => format!("The tombstone of {} stays", key_words(key)),
                     _ => format!("The tombstones of {} keys stay", keys.len()),
                 };
-                let fault = write_obstacle(view, self.node, voter)
-                    .map(|obstacle| format!("{} and ", obstacle_predicate(obstacle)))
-                    .unwrap_or_default();
-                format!("{subject}, because {} {fault}has not agreed.", view.name(voter))
+                format!("{subject}, because {}.", veto(view, self.node, voter, keys))
             }
             End::Fenced { former } => fenced(&name, &view.name(former)),
             End::FenceLifted => fence_lifted(&name),
         }
     }
+}
+
+/// Why a voter keeps the collector from dropping the tombstones of some keys, as a clause.
+fn veto(view: &View, collector: NodeId, voter: NodeId, keys: &[Key]) -> String {
+    let name = view.name(voter);
+    if let Some(obstacle) = StorageObstacle::between(view, collector, voter) {
+        return format!("{name} {} and has not agreed", obstacle.predicate());
+    }
+    let Some(owners) = hint_owners(view, voter, keys) else {
+        return format!("{name} has not agreed");
+    };
+    let for_owner = |owner: &NodeId| match StorageObstacle::between(view, voter, *owner) {
+        Some(obstacle) => format!("for {}, which {}", view.name(*owner), obstacle.predicate()),
+        None => format!("for {}", view.name(*owner)),
+    };
+    let hints = english::form(keys.len().max(owners.len()), "a hint", "hints");
+    let owners: Vec<String> = owners.iter().map(for_owner).collect();
+    format!("{name} has {hints} {}", owners.join(", and "))
 }
 
 pub(super) fn fenced(by: &str, former: &str) -> String {
