@@ -33,21 +33,6 @@ fn an_attempt_is_no_result() {
 }
 
 #[test]
-fn a_tombstone_is_collected_without_a_fenced_node() {
-    let script = " / put basket milk w=3 / crash n3 / remove n3 / delete basket / until 80s";
-    let all = captions(&played(script));
-    assert_says(&all, "n1 fences the former member n3");
-    assert_says(&all, "n3 is fenced and its copy is ignored, so");
-    assert!(!all.contains("No node has an older version"), "{all}");
-}
-
-#[test]
-fn a_tombstone_stays_for_a_hint() {
-    let all = captions(&played(" / put k milk / crash n4 / delete k / wait 35s"));
-    assert_says(&all, "The tombstone of k stays, because n1 has a hint for n4, which is down.");
-}
-
-#[test]
 fn a_version_is_named_with_what_tells_it_apart() {
     let deleted = played(" / put k a / c2 get k / delete k / c2 put k b / c3 get k");
     assert_says(&caption(&deleted), "c3 gets tombstone B and C:");

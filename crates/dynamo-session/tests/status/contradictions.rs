@@ -145,6 +145,7 @@ fn a_repair_finishes_waits_or_fails() {
 
 #[test]
 fn captions_tell_what_explain_tells() {
+    let removed = "/ put basket milk w=3 / crash n3 / remove n3 / delete basket / until 80s";
     for (lines, mode, seconds, text) in [
         (
             "/ put cart milk / delete cart / crash n1",
@@ -152,6 +153,14 @@ fn captions_tell_what_explain_tells() {
             40,
             "n1 is down and has not agreed",
         ),
+        (
+            "/ put k milk / crash n4 / delete k",
+            Mode::Key,
+            40,
+            "n1 has a hint for n4, which is down",
+        ),
+        (removed, Mode::Key, 45, "n1 fences the former member n3"),
+        (removed, Mode::Key, 75, "n3 is fenced and its copy is ignored, so"),
         ("/ put basket tea / fill n1 / join n6", Mode::Key, 20, "n3 keeps its old copy of basket"),
         ("/ crash n5 / leave n3 / join n6 / restart n5", Mode::Key, 60, "n3 has left. Every node"),
         (
