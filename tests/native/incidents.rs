@@ -77,5 +77,8 @@ fn results(run: &Run) -> Vec<String> {
 }
 
 pub(crate) fn finding(run: &Run, check: &str) -> Finding {
-    dynamo_check::results::confirmed_findings(run).into_iter().find(|it| it.check == check).expect("a check")
+    dynamo_check::results::confirmed_findings(run)
+        .into_iter()
+        .find(|it| it.check == check)
+        .expect("a check")
 }

@@ -4,10 +4,10 @@
 //! A node counts the differences that it has found, even if a disk refuses them or another exchange
 //! finds them too. So the keys are counted here, where they reach a disk.
 
+use dynamo_analysis::condition::hint_owners;
 use dynamo_analysis::condition::write_obstacle;
 use dynamo_analysis::writes::EndedWrite;
 use dynamo_analysis::writes::Fate;
-use dynamo_analysis::condition::hint_owners;
 use dynamo_core::collections::Set;
 use dynamo_core::fact::ExchangeEnd;
 use dynamo_core::{Fact, Key, NodeId, Outcome};
@@ -286,14 +286,16 @@ impl Ending {
 /// Why a voter keeps the collector from dropping the tombstones of some keys, as a clause.
 fn veto(view: &View, collector: NodeId, voter: NodeId, keys: &[Key]) -> String {
     let name = view.name(voter);
-    if let Some(obstacle) = StorageObstacle::between(view, collector, voter) {
-        return format!("{name} {} and has not agreed", obstacle.predicate());
+    if let Some(obstacle) = write_obstacle(view, collector, voter) {
+        return format!("{name} {} and has not agreed", obstacle_predicate(obstacle));
     }
     let Some(owners) = hint_owners(view, voter, keys) else {
         return format!("{name} has not agreed");
     };
-    let for_owner = |owner: &NodeId| match StorageObstacle::between(view, voter, *owner) {
-        Some(obstacle) => format!("for {}, which {}", view.name(*owner), obstacle.predicate()),
+    let for_owner = |owner: &NodeId| match write_obstacle(view, voter, *owner) {
+        Some(obstacle) => {
+            format!("for {}, which {}", view.name(*owner), obstacle_predicate(obstacle))
+        }
         None => format!("for {}", view.name(*owner)),
     };
     let hints = english::form(keys.len().max(owners.len()), "a hint", "hints");

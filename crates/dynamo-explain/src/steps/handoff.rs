@@ -12,9 +12,9 @@ use dynamo_sim::{TraceEvent, View, hold};
 use super::narrator::{MOST_READ, Narrator};
 use super::subject::{StepKind, StepSubject};
 use super::timeline::{At, Timeline};
+use super::writes::WriteWords;
 use crate::claims::Fragment;
 use crate::claims::Words;
-use super::writes::WriteWords;
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Handoff {
