@@ -10,15 +10,16 @@ mod value;
 use std::fmt::Display;
 
 use dynamo_analysis::causality::Question;
-use dynamo_analysis::letters::hue;
 use dynamo_analysis::pick::Pick;
 use dynamo_analysis::replicas::{Notation, merged};
 use dynamo_core::{Key, NodeId, RequestId, Versions};
 use dynamo_explain::excerpt;
+use dynamo_explain::phrases::clocks::version_clock;
+use dynamo_explain::phrases::text::instant;
+use dynamo_scene::palette::hue;
 use dynamo_session::session::{Action, Explain, Select};
 use dynamo_session::shown::Shown;
 use dynamo_session::shown::phrase::{Part, Phrase};
-use dynamo_sim::english::instant;
 use dynamo_sim::{Command, Time};
 use itertools::Itertools;
 use yew::prelude::*;
@@ -107,7 +108,8 @@ pub(crate) fn versions(shown: &Shown, key: &Key, set: &Versions) -> Html {
     let siblings =
         set.siblings().sorted_by_cached_key(|(_, sibling)| shown.version(key, sibling.request));
     let notation = Notation::of(shown.run.get().trace(), &shown.view, key);
-    let clock = |dot| Some(notation.text(set, dot)).filter(|text| text.len() <= LONGEST_CLOCK);
+    let clock =
+        |dot| Some(version_clock(&notation, set, dot)).filter(|text| text.len() <= LONGEST_CLOCK);
     html! {
         <ul class="versions">
             { for siblings.map(|(dot, sibling)| html! {

@@ -67,7 +67,7 @@ pub(crate) const KEYS: [(&str, &str); 15] = [
 
 /// The question why a replica holds its versions of a key.
 pub(crate) fn replica_question(node: &str, key: &Key, moment: Moment) -> String {
-    let time = dynamo_sim::english::instant(moment.time);
+    let time = dynamo_explain::phrases::text::instant(moment.time);
     format!("Why is {node}'s replica of {key} in this state at {time}?")
 }
 

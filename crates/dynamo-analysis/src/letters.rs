@@ -1,4 +1,4 @@
-//! What a version of a key is called and which hue it has: A for the first put that a disk
+//! What a version of a key is called: A for the first put that a disk
 //! stored, then B, C, ...
 
 use dynamo_core::collections::{Map, Set, map};
@@ -6,9 +6,6 @@ use dynamo_core::collections::{Map, Set, map};
 use dynamo_core::message::GetOutcome;
 use dynamo_core::{Key, Message, RequestId, Versions};
 use dynamo_sim::View;
-
-/// How many hues there are before they repeat; the letter tells apart what the hue does not.
-const HUES: usize = 8;
 
 /// The letter of the version with this number: A to Z, then AA, AB, ...
 pub fn letter(index: usize) -> String {
@@ -36,11 +33,6 @@ pub fn parse_label(text: &str) -> Option<(char, u32)> {
 /// Whether a version is named by its value, which then is not shown a second time.
 pub fn is_own_label(name: &str, value: &str) -> bool {
     name == value && parse_label(name).is_some()
-}
-
-/// The class of the hue of the version with this number: `v0` to `v7`.
-pub fn hue(index: usize) -> &'static str {
-    ["v0", "v1", "v2", "v3", "v4", "v5", "v6", "v7"][index % HUES]
 }
 
 /// The versions of one key, in the order in which disks stored them.
@@ -147,6 +139,7 @@ impl Letters {
 
 #[cfg(test)]
 mod tests {
+
     use super::*;
 
     #[test]
@@ -154,10 +147,5 @@ mod tests {
         let letters: Vec<String> =
             [0, 1, 25, 26, 27, 51, 52, 701, 702].iter().map(|it| letter(*it)).collect();
         assert_eq!(letters, ["A", "B", "Z", "AA", "AB", "AZ", "BA", "ZZ", "AAA"]);
-    }
-
-    #[test]
-    fn hues_repeat_after_eight() {
-        assert_eq!((hue(0), hue(7), hue(8)), ("v0", "v7", "v0"));
     }
 }

@@ -26,7 +26,7 @@ pub use availability::{Prediction, Predictions};
 pub use chronicle::Chronicle;
 pub use hop::GossipHop;
 pub use inventory::{Damage, Inventory, Spoke};
-pub use outage::{Outage, Risk};
+pub use outage::{Outage, Refuges, Risk};
 use rebalance::Rebalance;
 pub use rebalance::{Forecast, share, share_range};
 pub use rumour::{Belief, Reason, Rumour, Telling};
@@ -50,11 +50,6 @@ impl Mode {
     /// Its name in links and lessons.
     pub fn name(self) -> &'static str {
         ["key", "keys", "gossip"][self as usize]
-    }
-
-    /// Its name on the page.
-    pub fn label(self) -> &'static str {
-        ["One key", "All keys", "Gossip"][self as usize]
     }
 
     /// The mode with this name, in any case.

@@ -6,19 +6,16 @@ mod notation;
 
 use dynamo_core::ring::PreferenceList;
 use dynamo_core::{Key, NodeId, RequestId, Value, Versions};
+use dynamo_sim::View;
 use dynamo_sim::view::{NodeView, RequestView};
-use dynamo_sim::{View, english};
 
 pub(crate) use crate::condition::stored;
 use crate::condition::{Copies, has_departed, has_siblings, stores_superseded};
-use crate::letters::{Letters, hue, letter};
+use crate::letters::{Letters, letter};
 pub use crate::request::latest_request;
 use clocks::Clocks;
 pub use clocks::{Clock, Dotted, Entry, clock};
 pub use notation::Notation;
-
-/// The role of a node outside the preference list.
-pub const NOT_REPLICA: &str = "not a replica";
 
 /// One node's part in storing a key.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -54,17 +51,6 @@ pub enum NodeRole {
     NotReplica,
 }
 
-impl NodeRole {
-    /// A short label: `1st replica`, `fallback for n3`.
-    pub fn words(self, view: &View) -> String {
-        match self {
-            NodeRole::Primary { rank } => format!("{} replica", english::ordinal(rank)),
-            NodeRole::Fallback { owner } => format!("fallback for {}", view.name(owner)),
-            NodeRole::NotReplica => NOT_REPLICA.into(),
-        }
-    }
-}
-
 /// How a node's data compares with the merge of all replicas and hints.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ReplicaStatus {
@@ -78,19 +64,6 @@ pub enum ReplicaStatus {
     Hint,
     /// It does not store the key.
     Empty,
-}
-
-impl ReplicaStatus {
-    /// A one-word label.
-    pub fn word(self) -> &'static str {
-        match self {
-            ReplicaStatus::Current => "current",
-            ReplicaStatus::Stale => "stale",
-            ReplicaStatus::Sibling => "sibling",
-            ReplicaStatus::Hint => "hint",
-            ReplicaStatus::Empty => "empty",
-        }
-    }
 }
 
 /// A stored version.
@@ -114,11 +87,6 @@ impl Version {
     /// Its letter.
     pub fn letter(&self) -> String {
         letter(self.number)
-    }
-
-    /// The CSS class of its colour.
-    pub fn hue(&self) -> &'static str {
-        hue(self.number)
     }
 }
 

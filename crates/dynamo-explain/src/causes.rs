@@ -5,10 +5,10 @@ use dynamo_analysis::pick::Pick;
 use dynamo_core::message::MessageKind;
 use dynamo_core::{Endpoint, Message, Operation, Outcome, RequestId, Sibling, Versions};
 use dynamo_sim::TraceEvent;
-use dynamo_sim::english::instant;
 use dynamo_sim::trace::{Access, Ended, EventId};
 
 use super::source::Source;
+use crate::phrases::text::instant;
 pub use crate::phrases::told::Told;
 use crate::phrases::{Names, key_words, loss};
 use crate::steps::naming::{self, Style, Version};

@@ -2,6 +2,7 @@
 
 pub mod badges;
 mod checks;
+pub mod clocks;
 mod commands;
 pub mod conflicts;
 mod ends;
@@ -12,7 +13,9 @@ pub mod members;
 pub mod messages;
 mod names;
 pub mod overview;
+pub mod replicas;
 mod settings;
+pub mod shares;
 pub mod tally;
 pub mod text;
 pub(crate) mod told;

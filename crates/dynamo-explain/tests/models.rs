@@ -4,8 +4,13 @@ use dynamo_analysis::gossip::Phase;
 use dynamo_analysis::inspect::history::VersionHistory;
 use dynamo_analysis::{gossip, replicas};
 use dynamo_core::{Key, NodeId};
-use dynamo_sim::{Run, View};
+use dynamo_sim::Run;
+use dynamo_sim::View;
 use dynamo_testkit::at;
+use dynamo_explain::phrases::clocks::clock_text;
+use dynamo_explain::phrases::clocks::included_writes;
+use dynamo_explain::phrases::replicas::role_words;
+use dynamo_explain::phrases::replicas::status_word;
 use expect_test::expect;
 
 fn run(setup: &str, commands: &str) -> Run {
@@ -16,12 +21,13 @@ fn run(setup: &str, commands: &str) -> Run {
 fn table(view: &View) -> String {
     let mut text = String::new();
     for row in replicas::rows(view, &Key::new("cart").unwrap()) {
-        text += &format!("{} {}, {}", row.node, row.role.words(view), row.status.word());
+        text +=
+            &format!("{} {}, {}", row.node, role_words(row.role, view), status_word(row.status));
         text += if row.is_coordinator { ", coordinator" } else { "" };
         text += if row.is_up { "" } else { ", down" };
         for it in row.versions {
             let value = it.value.as_ref().map_or("tombstone", |value| value.as_str());
-            text += &format!("; {} {value} {}", it.letter(), it.clock);
+            text += &format!("; {} {value} {}", it.letter(), clock_text(&it.clock));
         }
         text += "\n";
     }
@@ -93,7 +99,7 @@ fn a_clock_includes_another_exactly_if_its_version_descends_from_it() {
             descends.push((0..versions.len()).map(from).collect());
             for (old, expected) in clocks.iter().zip(&descends[index]) {
                 let new = &clocks[index];
-                assert_eq!(new.includes(old), *expected, "{mode}: {new} and {old}");
+                assert_eq!(new.includes(old), *expected, "{mode}: {new:?} and {old:?}");
             }
         }
     }
@@ -126,6 +132,6 @@ fn a_put_that_was_coordinated_twice_leaves_no_gap_in_later_clocks() {
     let key = dynamo_core::Key::new("cart").expect("a key");
     assert_eq!(view.dot_events[&key].len(), 4);
     let versions = dynamo_analysis::replicas::rows(&view, &key).remove(0).versions;
-    let of_n1: Vec<_> = versions.iter().map(|it| it.clock.entries[0].events()).collect();
+    let of_n1: Vec<_> = versions.iter().map(|it| included_writes(&it.clock.entries[0])).collect();
     assert_eq!(of_n1, ["2", "{1,3}"]);
 }

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use dynamo_analysis::inspect::history::VersionHistory;
 use dynamo_analysis::replicas::Notation;
 use dynamo_core::{Key, NodeId, RequestId, wire};
+use dynamo_explain::phrases::clocks::version_clock;
 use dynamo_sim::trace::Access;
 use dynamo_sim::{Moment, Run, Time, View};
 
@@ -28,7 +29,9 @@ fn texts(run: &Run, view: &View) -> Vec<String> {
     let notation = Notation::of(run.trace(), view, &key());
     let history = VersionHistory::of(run.trace(), view, &key(), usize::MAX);
     let births = history.versions.iter().flat_map(|it| &it.births);
-    births.map(|it| notation.text(&it.versions, &it.dot).replace('\u{a0}', " ")).collect()
+    births
+        .map(|it| version_clock(&notation, &it.versions, &it.dot).replace('\u{a0}', " "))
+        .collect()
 }
 
 #[test]

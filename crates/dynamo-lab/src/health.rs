@@ -6,7 +6,7 @@ pub mod variant;
 use dynamo_analysis::inspect::cost::TARGET;
 use dynamo_check::audit::health::{Band, ClientOutcome, Health, Response};
 use dynamo_core::Duration;
-use dynamo_sim::english::instant;
+use dynamo_explain::phrases::text::instant;
 use dynamo_sim::trace::{EventId, Trace};
 use dynamo_sim::view::requests::Completed;
 use dynamo_sim::{Run, Time, View};

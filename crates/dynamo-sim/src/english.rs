@@ -1,8 +1,6 @@
-//! Lists, plurals, capitals, numbers and times, as the sentences of all crates write them.
+//! Lists, plurals, capitals and numbers, as the sentences of all crates write them.
 
 use std::fmt::Display;
-
-use crate::time::Time;
 
 /// `a`, `a and b`, `a, b and c`
 pub fn listed(parts: &[impl Display]) -> String {
@@ -60,19 +58,6 @@ pub fn thousands(number: impl Into<u64>) -> String {
     match number.into() {
         number @ 0..1_000 => number.to_string(),
         number => format!("{},{:03}", thousands(number / 1_000), number % 1_000),
-    }
-}
-
-/// When something happened, to the millisecond: `104 ms`, `1.004 s`, `5.2 s`.
-pub fn instant(time: Time) -> String {
-    let millis = (time.as_micros() + 500) / 1_000;
-    match (millis / 1_000, millis % 1_000) {
-        (0, millis) => format!("{millis} ms"),
-        (whole, 0) => format!("{whole} s"),
-        (whole, part) => {
-            let decimals = format!("{part:03}");
-            format!("{whole}.{} s", decimals.trim_end_matches('0'))
-        }
     }
 }
 

@@ -1,11 +1,11 @@
 //! The text of a lesson. Pointing at the name of a node, client or key highlights it on the ring, and a
 //! press opens it, as on the ring. A press on a term explains it.
 
-use dynamo_analysis::letters::hue;
 use dynamo_analysis::pick::Pick;
 use dynamo_core::{ClientId, Key, NodeId, RequestId};
 use dynamo_explain::phrases::Names;
 use dynamo_lessons::{Block, Inline, LessonStep, ViewBlock};
+use dynamo_scene::palette::hue;
 use dynamo_session::session::{Select, Session};
 use dynamo_session::shown::written;
 use dynamo_sim::Moment;

@@ -3,10 +3,10 @@
 use dynamo_analysis::compare::Aspect;
 use dynamo_explain::differences;
 use dynamo_explain::phrases::tally::counter;
+use dynamo_explain::phrases::text::instant;
 use dynamo_session::session::Playback;
 use dynamo_session::shown::pair::{Beside, Count};
 use dynamo_session::shown::{Shown, sides};
-use dynamo_sim::english::instant;
 use yew::prelude::*;
 
 use crate::kit::tag;

@@ -1,11 +1,11 @@
 //! The results of the checks at the current moment.
 
 use dynamo_analysis::causality::Question;
+use dynamo_explain::phrases::text::instant;
 use dynamo_session::session::Playback;
 use dynamo_session::shown::Shown;
 use dynamo_session::trace::findings::{ChecksVerdict, FindingRow, Findings};
 use dynamo_session::trace::problems;
-use dynamo_sim::english::instant;
 use dynamo_sim::script::stopped_clocks;
 use dynamo_sim::trace::EventId;
 use dynamo_sim::trace::timeouts::Warnings;

@@ -5,10 +5,10 @@ mod meeting;
 use std::fmt::Write;
 
 use dynamo_analysis::account::{Account, Attempt, Contact};
-use dynamo_analysis::letters::hue;
 use dynamo_analysis::replicas::{Row, rows};
 use dynamo_core::ring::Replica;
 use dynamo_core::{Key, RequestId};
+use dynamo_scene::palette::hue;
 use dynamo_session::shown::Shown;
 use itertools::Itertools;
 use yew::prelude::*;

@@ -5,13 +5,13 @@ use std::rc::Rc;
 use dynamo_check::audit::Unseen;
 use dynamo_check::audit::health::ClientOutcome;
 use dynamo_core::Versioning;
+use dynamo_explain::phrases::text::instant;
 use dynamo_lab::csv;
 use dynamo_lab::health::{Interval, Timeline, chart, describe};
 use dynamo_lab::picture::time;
 use dynamo_session::session::{Action, Branching};
 use dynamo_session::shown::health::{ADDED, Report, WHY_LATEST};
 use dynamo_session::trace::shared::SharedRun;
-use dynamo_sim::english::instant;
 use dynamo_sim::trace::EventId;
 use dynamo_sim::{Time, TraceEvent};
 

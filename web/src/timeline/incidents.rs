@@ -4,9 +4,9 @@ use std::rc::Rc;
 
 use dynamo_check::audit::health::{Band, BandKind};
 use dynamo_check::audit::{Anomaly, Flag};
+use dynamo_explain::phrases::text::instant;
 use dynamo_session::trace::flags;
 use dynamo_session::trace::shared::SharedRun;
-use dynamo_sim::english::instant;
 use dynamo_sim::{Moment, Time, english};
 use yew::prelude::*;
 

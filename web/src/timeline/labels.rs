@@ -1,10 +1,10 @@
 //! The names of the steps on the time bar.
 
-use dynamo_analysis::letters::hue;
 use dynamo_check::audit::Anomaly;
 use dynamo_core::Key;
 use dynamo_explain::phrases::Names;
 use dynamo_explain::steps::StepKind;
+use dynamo_scene::palette::hue;
 use dynamo_scene::stage::{fitted, text_width};
 use dynamo_session::trace::flags;
 use dynamo_session::trace::shared::SharedRun;

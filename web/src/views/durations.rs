@@ -53,7 +53,7 @@ pub(crate) fn durations(shown: &Shown) -> Html {
             is_response.then(|| row("", format!("{} responded", shown.view.name(from)), micros))
         });
         let verb = if matches!(started.access, Access::Get { .. }) { "get" } else { "put" };
-        let at = dynamo_sim::english::instant(request.at);
+        let at = dynamo_explain::phrases::text::instant(request.at);
         let name = format!("{} {verb} at {at}", started.request.client);
         html! { <tbody>{ row("is-request", name, latency(request)) }{ for responses }</tbody> }
     };

@@ -4,6 +4,7 @@ use dynamo_analysis::condition::Copies;
 use dynamo_analysis::overview::Damage;
 use dynamo_analysis::replicas::{NodeRole, ReplicaStatus, Row, statuses};
 use dynamo_core::{Key, RequestId};
+use dynamo_explain::phrases::replicas::status_word;
 use dynamo_session::session::Select;
 use dynamo_sim::english;
 
@@ -53,7 +54,7 @@ fn look(status: ReplicaStatus) -> (&'static str, &'static str) {
 
 /// A replica without a status is on a node that is down or out of reach.
 fn word(status: Option<ReplicaStatus>) -> &'static str {
-    status.map_or("unavailable", ReplicaStatus::word)
+    status.map_or("unavailable", status_word)
 }
 
 fn symbol(status: Option<ReplicaStatus>) -> Html {

@@ -1,10 +1,10 @@
 //! The Load view: the keys on each node, and what a membership change moves, on the ring and under
 //! modulo hashing (4.2). During a fault, it begins with the keys at risk.
 
-use dynamo_analysis::overview::shares::automatic_scale;
 use dynamo_analysis::overview::{Forecast, Placement, share};
 use dynamo_core::NodeId;
-use dynamo_explain::phrases::overview::unit;
+use dynamo_explain::phrases::overview::{unit, working_keys};
+use dynamo_explain::phrases::shares::automatic_scale;
 use dynamo_session::shown::{Shown, rings};
 use dynamo_sim::{View, english};
 
@@ -92,8 +92,8 @@ fn sentences(view: &View, placement: &Placement) -> String {
         let works = |at: usize| {
             format!(
                 "a put works for {} and a get for {}",
-                all.puts[at].working(),
-                all.gets[at].working()
+                working_keys(&all.puts[at]),
+                working_keys(&all.gets[at])
             )
         };
         return format!(

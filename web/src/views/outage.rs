@@ -2,6 +2,8 @@
 
 use dynamo_analysis::overview::{Inventory, Outage, Placement, Prediction, Predictions, Risk};
 use dynamo_core::{Key, RequestId, Strictness};
+use dynamo_explain::phrases::overview::{refuge_words, working_keys};
+use dynamo_scene::palette::risk_class;
 use dynamo_session::session::{Action, Select, UserInput};
 use dynamo_sim::script::{OperationCommand, OperationKind, Setting};
 use dynamo_sim::{Command, View, english};
@@ -71,7 +73,7 @@ fn risks(view: &View, inventory: &Inventory, outage: &Outage, dispatch: &Dispatc
         let keys = outage.count(risk);
         let name = match risk {
             Risk::Lost if keys > 0 => "lost for good".into(),
-            Risk::Stranded if keys > 0 => format!("only {}", outage.refuge),
+            Risk::Stranded if keys > 0 => format!("only {}", refuge_words(outage)),
             Risk::Unreachable => "none".into(),
             Risk::Stale if keys > 0 => "only stale".into(),
             Risk::One if n > 1 => "1".into(),
@@ -82,7 +84,7 @@ fn risks(view: &View, inventory: &Inventory, outage: &Outage, dispatch: &Dispatc
             _ => continue,
         };
         let count = count(dispatch, keys.to_string(), outage.example(inventory, risk));
-        rows.push(row(name, [bar(risk.class(), keys, most), count]));
+        rows.push(row(name, [bar(risk_class(risk), keys, most), count]));
     }
     let title = match outage.is_partition {
         true => format!("Keys by copies that {} can reach", outage.client),
@@ -101,7 +103,7 @@ fn working(view: &View, inventory: &Inventory, outage: &Outage, dispatch: &Dispa
     let cell = |it: &Predictions| {
         count(
             dispatch,
-            it.working(),
+            working_keys(it),
             find(it, Prediction::Works).or(find(it, Prediction::Uncertain)),
         )
     };

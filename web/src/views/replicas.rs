@@ -6,7 +6,10 @@ use dynamo_analysis::pick::Pick;
 use dynamo_analysis::replicas::{NodeRole, Notation, ReplicaStatus, Row, Version, rows};
 use dynamo_core::{Key, NodeId, Slot, Store};
 use dynamo_explain::phrases::Names;
+use dynamo_explain::phrases::clocks::version_clock;
+use dynamo_explain::phrases::replicas::{role_words, status_word};
 use dynamo_explain::steps::versions;
+use dynamo_scene::palette::hue;
 use dynamo_session::selection::Mode;
 use dynamo_session::session::Explain;
 use dynamo_session::shown::Shown;
@@ -36,7 +39,7 @@ pub(crate) fn replicas(shown: &Shown) -> Html {
     let lack = |row: &Row| {
         let puts = hidden_lack(&copies, row)?;
         if puts.is_empty() {
-            return Some(ReplicaStatus::Stale.word().to_string());
+            return Some(status_word(ReplicaStatus::Stale).to_string());
         }
         Some(format!("lacks {}", versions(&shown.view, key, &mut puts.into_iter())))
     };
@@ -56,7 +59,7 @@ pub(crate) fn replicas(shown: &Shown) -> Html {
                     <th scope="col">{ "Status" }</th>
                 </tr></thead>
                 <tbody>{ for rows.into_iter().map(|row| {
-                    let (node, role) = (row.node, row.role.words(&shown.view));
+                    let (node, role) = (row.node, role_words(row.role, &shown.view));
                     let lack = lack(&row);
                     let is_selected = shown.pick == Some(Pick::Node(node));
                     let details = row.versions.iter().map(|it| details(&shown.view, &notation, node, key, it)).collect::<Vec<_>>();
@@ -103,10 +106,10 @@ fn details(
     let slot = Slot { store: version.hint_for.map_or(Store::Main, Store::Hints), key: key.clone() };
     let stored = view.nodes.get(&node).and_then(|it| it.disk.get(&slot));
     // The clock is that of the first dot, if two coordinators stored the put.
-    let clock = stored.and_then(|it| Some(notation.text(it, &it.dot_of(version.put)?)));
+    let clock = stored.and_then(|it| Some(version_clock(notation, it, &it.dot_of(version.put)?)));
     let hint = version.hint_for.map(|owner| format!("hint for {}", view.name(owner)));
     let name = Names::of(view).version(version.put, version.number);
-    let chip = Chip { name, hue: Some(version.hue()), is_hollow: version.is_superseded };
+    let chip = Chip { name, hue: Some(hue(version.number)), is_hollow: version.is_superseded };
     Details {
         chip: chip.with_put(view, version.put, &dynamo_explain::excerpt::values(view, key)),
         clock: clock.unwrap_or_default(),
@@ -176,7 +179,7 @@ fn Replica(props: &ReplicaProps) -> Html {
             </td>
             <td><div class="statuses">
                 { down(row.is_up) }
-                <span class={classes!("state", if row.is_up { status_class(row.status) } else { "is-open" })}>{ row.status.word() }</span>
+                <span class={classes!("state", if row.is_up { status_class(row.status) } else { "is-open" })}>{ status_word(row.status) }</span>
                 if let Some(lack) = lack { <span class="state is-stale">{ lack }</span> }
                 <button type="button" class="link why" aria-label={format!("Why? {name}, {of}")} onclick={ask}>{ "Why?" }</button>
             </div></td>

@@ -1,8 +1,9 @@
 //! Compares the nodes' shares of the ring with those of other rings (4.2).
 
 use dynamo_analysis::overview::share;
-use dynamo_analysis::overview::shares::{alternatives, heaviest, name, spread};
+use dynamo_analysis::overview::shares::{alternatives, heaviest};
 use dynamo_core::{Member, Ring, Shared};
+use dynamo_explain::phrases::shares::{name, spread};
 use dynamo_scene::palette::node_class;
 use dynamo_session::session::{Action, UserInput};
 use dynamo_sim::english;

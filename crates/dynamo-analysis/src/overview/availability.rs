@@ -48,14 +48,6 @@ impl Predictions {
     pub fn count(&self, wanted: Prediction) -> u32 {
         self.0.iter().filter(|it| **it == wanted).count() as u32
     }
-
-    /// For how many keys the request works: `39`, or `35–39` if some are uncertain.
-    pub fn working(&self) -> String {
-        match (self.count(Prediction::Works), self.count(Prediction::Uncertain)) {
-            (certain, 0) => certain.to_string(),
-            (certain, more) => format!("{certain}–{}", certain + more),
-        }
-    }
 }
 
 /// The predictions with a sloppy quorum, and then those with a strict one.

@@ -2,13 +2,8 @@
 
 use dynamo_core::NodeId;
 use dynamo_core::membership::Stamp;
+use dynamo_sim::Moment;
 use dynamo_sim::trace::EventId;
-use dynamo_sim::{Moment, View};
-
-use crate::condition::has_departed;
-
-/// A caption names at most this many hops.
-const MOST_NAMED: usize = 3;
 
 /// A message from a node that knows of a change to one that does not.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -30,24 +25,8 @@ pub struct GossipHop {
 }
 
 impl GossipHop {
-    /// The caption of more hops than can be named.
-    pub const MANY: &str = "The gossip continues.";
-
     /// Whether it has begun and not ended at a moment.
     pub fn is_in_flight(&self, now: Moment) -> bool {
         (self.start..self.end).contains(&now)
-    }
-
-    /// Who tells whom in hops that overlap.
-    pub fn caption(view: &View, hops: &[GossipHop]) -> String {
-        if hops.len() > MOST_NAMED {
-            return GossipHop::MANY.into();
-        }
-        let sentence = |hop: &GossipHop| {
-            let verb = if hop.is_lost { "cannot reach" } else { "tells" };
-            let aside = if has_departed(view, hop.from) { ", which has left," } else { "" };
-            format!("{}{aside} {verb} {}.", view.name(hop.from), view.name(hop.to))
-        };
-        hops.iter().map(sentence).collect::<Vec<_>>().join(" ")
     }
 }

@@ -43,19 +43,6 @@ impl Risk {
         Risk::Full,
     ];
 
-    /// The CSS class of its colour.
-    pub fn class(self) -> &'static str {
-        match self {
-            Risk::Lost => "risk-lost",
-            Risk::Stranded => "risk-stranded",
-            Risk::Unreachable => "risk-none",
-            Risk::Stale => "risk-stale",
-            Risk::One => "risk-one",
-            Risk::Reduced => "risk-some",
-            Risk::Full => "risk-all",
-        }
-    }
-
     fn of(spoke: &Spoke, reached: Nodes, n: u8) -> Self {
         let copies = |version: u32| {
             let holders = spoke.dots.iter().filter(|it| match it.state {
@@ -79,6 +66,17 @@ impl Risk {
     }
 }
 
+/// The kinds of places outside the cluster's disks in which writes survive.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Refuges {
+    /// Only the disks of removed nodes.
+    RemovedNodes,
+    /// Only messages in flight.
+    Messages,
+    /// Some of each.
+    Both,
+}
+
 /// The keys during a fault, or after one that has lost data.
 #[derive(Clone, Debug)]
 pub struct Outage {
@@ -88,8 +86,8 @@ pub struct Outage {
     pub is_partition: bool,
     /// The risk of each key of the inventory.
     pub risks: Vec<Risk>,
-    /// Where the stranded keys survive, such as `on a removed node`.
-    pub refuge: &'static str,
+    /// Where the stranded keys survive.
+    pub refuges: Refuges,
     /// Whether a hint is among the copies that are counted.
     pub counts_hints: bool,
     reached: Nodes,
@@ -104,15 +102,15 @@ impl Outage {
     pub(super) fn of(view: &View, inventory: &Inventory, client: ClientId) -> Self {
         let (reached, n) = (reachable(view, client), view.ring.replicas(view.founding.n()));
         let refuges = || inventory.spokes.iter().filter_map(|it| it.refuge);
-        let refuge = match refuges().filter(|it| *it == Refuge::Message).count() {
-            0 => "on a removed node",
-            count if count == refuges().count() => "in a message",
-            _ => "outside the cluster",
+        let refuges = match refuges().filter(|it| *it == Refuge::Message).count() {
+            0 => Refuges::RemovedNodes,
+            count if count == refuges().count() => Refuges::Messages,
+            _ => Refuges::Both,
         };
         let mut dots = inventory.spokes.iter().flat_map(|spoke| &spoke.dots);
         Outage {
             client,
-            refuge,
+            refuges,
             counts_hints: dots.any(|dot| dot.state == State::Hint && reached.has(dot.node)),
             is_partition: is_partition(view),
             risks: inventory.spokes.iter().map(|it| Risk::of(it, reached, n)).collect(),
@@ -124,11 +122,6 @@ impl Outage {
     /// Whether a node is running, and the client's requests can get to it.
     pub fn reaches(&self, node: NodeId) -> bool {
         self.reached.has(node)
-    }
-
-    /// The word for such a node.
-    pub fn up(&self) -> &'static str {
-        if self.is_partition { "in reach" } else { "up" }
     }
 
     /// How many keys have a risk.

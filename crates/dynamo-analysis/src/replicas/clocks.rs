@@ -8,13 +8,11 @@
 //! version as its dot and its context. See `notation.rs`.
 
 use std::cell::RefCell;
-use std::fmt;
 
 use dynamo_core::clock::{Actor, CausalContext, Dot};
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::versions::Mark;
 use dynamo_core::{Key, RequestId, Versions};
-use dynamo_sim::english::instant;
 use dynamo_sim::trace::Access;
 use dynamo_sim::view::RequestView;
 use dynamo_sim::{Time, View};
@@ -22,7 +20,7 @@ use dynamo_sim::{Time, View};
 /// The most writes that are listed after a gap. A forged context can claim billions.
 const MOST_LISTED: usize = 10_000;
 
-/// The clock of one version. It displays as `[n1:2, n3:1]`, or as a timestamp.
+/// The clock of one version.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Clock {
     /// The entries, ordered by node; none under last-write-wins.
@@ -45,19 +43,6 @@ pub struct Entry {
 }
 
 impl Entry {
-    /// The included writes: `2`, or `{1–3,5}` if there is a gap.
-    pub fn events(&self) -> String {
-        if self.beyond.is_empty() {
-            return self.counter.to_string();
-        }
-        let start = (self.counter > 0).then_some((1, self.counter));
-        let runs = self.beyond.chunk_by(|a, b| a + 1 == *b).map(|run| (run[0], run[run.len() - 1]));
-        let range = |(from, to): (u64, u64)| {
-            if from == to { to.to_string() } else { format!("{from}–{to}") }
-        };
-        format!("{{{}}}", start.into_iter().chain(runs).map(range).collect::<Vec<_>>().join(","))
-    }
-
     /// Whether it includes every write of another entry of the same actor.
     pub fn includes(&self, other: &Entry) -> bool {
         let has = |write: &u64| *write <= self.counter || self.beyond.contains(write);
@@ -75,16 +60,6 @@ impl Clock {
     pub fn includes(&self, other: &Clock) -> bool {
         let has = |theirs: &Entry| self.entry(&theirs.actor).is_some_and(|it| it.includes(theirs));
         self.timestamp >= other.timestamp && other.entries.iter().all(has)
-    }
-}
-
-impl fmt::Display for Clock {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        if let Some(time) = self.timestamp {
-            return f.write_str(&format!("t={}", instant(time)));
-        }
-        let entry = |entry: &Entry| format!("{}:{}", entry.name, entry.events());
-        write!(f, "[{}]", self.entries.iter().map(entry).collect::<Vec<_>>().join(", "))
     }
 }
 
@@ -121,33 +96,6 @@ impl Dotted {
         self.context
             .entry(actor)
             .is_some_and(|it| *counter <= it.counter || it.beyond.contains(counter))
-    }
-}
-
-/// At most eight entries of a clock. The entry of the node that coordinated the version stays,
-/// because it tells the clock from its parent's.
-pub(super) fn shortened(clock: &Clock, dot: &Dot) -> String {
-    const MOST: usize = 8;
-    if clock.entries.len() <= MOST {
-        return clock.to_string();
-    }
-    let own = clock.entries.iter().rposition(|it| it.actor.node() == dot.actor.node());
-    let (mut parts, own) = (Vec::new(), own.unwrap_or(0).max(MOST - 1));
-    for (index, entry) in clock.entries.iter().enumerate() {
-        if index < MOST - 1 || index == own {
-            parts.push(format!("{}:{}", entry.name, entry.events()));
-        } else if index == MOST - 1 || index == own + 1 {
-            parts.push("…".into());
-        }
-    }
-    format!("[{}]", parts.join(", "))
-}
-
-/// The clock of the version with this dot, or its dot and its context if it is dotted.
-pub(super) fn clock_text(clock: &Clock, versions: &Versions, dot: &Dot) -> String {
-    match Dotted::of(clock, versions, dot) {
-        Some(it) => format!("dot\u{a0}{}, context\u{a0}{}", it.name, shortened(&it.context, dot)),
-        None => shortened(clock, dot),
     }
 }
 

@@ -10,7 +10,7 @@ use dynamo_core::{Key, NodeId, RequestId, Versions};
 use dynamo_sim::View;
 use dynamo_sim::trace::Trace;
 
-use super::clocks::{Clock, Clocks, Dotted, Entry, clock_text, shortened};
+use super::clocks::{Clock, Clocks, Dotted, Entry};
 use crate::inspect::history::{Past, born};
 
 /// Every pair of versions is compared, so a key with more writes than this keeps its dots.
@@ -79,14 +79,6 @@ impl<'a> Notation<'a> {
     pub fn dotted(&self, versions: &Versions, dot: &Dot) -> Option<Dotted> {
         let clock = (!self.plain.contains_key(dot)).then(|| self.clocks.clock(versions, dot))?;
         Dotted::of(&clock, versions, dot)
-    }
-
-    /// What the page prints beside it.
-    pub fn text(&self, versions: &Versions, dot: &Dot) -> String {
-        match self.plain.get(dot) {
-            Some(clock) => shortened(clock, dot),
-            None => clock_text(&self.clocks.clock(versions, dot), versions, dot),
-        }
     }
 }
 

@@ -3,7 +3,7 @@
 use std::fmt::Display;
 
 use dynamo_core::{Duration, Key};
-use dynamo_sim::english;
+use dynamo_sim::{Time, english};
 
 /// The most characters of a key that a sentence spells out.
 const KEY_SHOWN: usize = 40;
@@ -30,6 +30,19 @@ pub fn listed(names: &[impl Display]) -> String {
     if names.is_empty() { "none".into() } else { english::listed(names) }
 }
 
+/// When something happened, to the millisecond: `104 ms`, `1.004 s`, `5.2 s`.
+pub fn instant(time: Time) -> String {
+    let millis = (time.as_micros() + 500) / 1_000;
+    match (millis / 1_000, millis % 1_000) {
+        (0, millis) => format!("{millis} ms"),
+        (whole, 0) => format!("{whole} s"),
+        (whole, part) => {
+            let decimals = format!("{part:03}");
+            format!("{whole}.{} s", decimals.trim_end_matches('0'))
+        }
+    }
+}
+
 /// A length of time for people: `8 ms`, `0.13 s`, `12 s`.
 pub fn length(length: Duration) -> String {
     match length.as_micros() {
@@ -52,8 +65,6 @@ pub fn isolated(text: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use dynamo_sim::Time;
-    use dynamo_sim::english::instant;
 
     use super::*;
 

@@ -1,7 +1,7 @@
 //! Faults, and all other commands that are no requests. Their steps end at once.
 
 use dynamo_analysis::condition::affected_nodes;
-use dynamo_analysis::overview::shares::{has_hashed_tokens, spread};
+use dynamo_analysis::overview::shares::has_hashed_tokens;
 use dynamo_analysis::overview::{Belief, Damage, Inventory, Placement, Reason};
 use dynamo_core::config::Detector;
 use dynamo_core::id::{Subject, TaskKind};
@@ -15,6 +15,7 @@ use super::messages;
 use super::narrator::{Narrator, named, nodes};
 use super::subject::{StepKind, StepSubject, Tampering};
 use super::timeline::{At, RunStep, Timeline};
+use crate::phrases::shares::spread;
 use crate::phrases::{Names, disk_fault, key_words, listed, loss, refused};
 
 /// The subject of a command's step, and the node that it applies to.

@@ -19,8 +19,8 @@ use super::subject::{StepKind, StepSubject};
 use super::timeline::{At, Timeline};
 use super::writes::WriteWords;
 use crate::phrases::members::{self, completed};
-use crate::phrases::overview::{news, unit};
-use crate::phrases::{key_words, length};
+use crate::phrases::overview::{hops_caption, news, unit};
+use crate::phrases::{key_words, length, shares};
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Changes {
@@ -198,7 +198,7 @@ pub(super) fn moves(view: &View, it: &Rebalance) -> String {
         _ if it.orphans == 0
             && let Some(shares) = Shares::after(it) =>
         {
-            shares.caption(view, it)
+            shares::caption(shares, view, it)
         }
         Change::Replicas(n) if it.moved() == 0 => format!("N is now {n}. Nothing was copied."),
         Change::Replicas(n) => format!("N is now {n}, so {moved} were copied to the next nodes."),
@@ -257,7 +257,7 @@ pub(super) fn spread(
             let time = length(last.after);
             format!("Gossip between random pairs reached every node in {time}.{end}")
         }
-        _ if !flying.is_empty() => GossipHop::caption(view, &flying),
+        _ if !flying.is_empty() => hops_caption(view, &flying),
         Some(_) if !uninformed.iter().any(runs) => {
             format!("Every running node knows, but not {others}.")
         }

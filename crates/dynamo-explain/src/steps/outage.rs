@@ -3,6 +3,8 @@
 use dynamo_analysis::overview::{Outage, Risk};
 use dynamo_sim::english;
 
+use crate::phrases::overview::refuge_words;
+
 /// What the worst risk means, if some key cannot be read correctly.
 pub(super) fn consequence(outage: &Outage) -> Option<String> {
     let (keys, client) = (english::counted(outage.count(outage.worst()), "key"), outage.client);
@@ -11,7 +13,7 @@ pub(super) fn consequence(outage: &Outage) -> Option<String> {
             format!("For {keys}, an acknowledged write is on no disk. No repair can bring it back.")
         }
         Risk::Stranded => {
-            format!("For {keys}, an acknowledged write survives only {}.", outage.refuge)
+            format!("For {keys}, an acknowledged write survives only {}.", refuge_words(outage))
         }
         Risk::Unreachable if outage.is_partition => {
             format!("{client} cannot reach any copy of {keys}. The data is safe on other nodes.")

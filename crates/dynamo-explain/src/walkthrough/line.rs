@@ -2,8 +2,9 @@
 
 use std::fmt;
 
-use dynamo_analysis::account::{Attempt, Claim, Fault};
-use dynamo_analysis::letters::hue;
+use dynamo_analysis::account::Attempt;
+use dynamo_analysis::account::Claim;
+use dynamo_analysis::account::Fault;
 use dynamo_analysis::replicas::Notation;
 use dynamo_core::clock::Dot;
 use dynamo_core::{Endpoint, Key, NodeId, Operation, Outcome, RequestId, Versions};
@@ -13,6 +14,7 @@ use dynamo_sim::{TraceEvent, View};
 use super::{WhyStep, Writer};
 use crate::claims::Words;
 use crate::phrases::Names;
+use crate::phrases::clocks::version_clock;
 
 /// Further versions are only counted.
 const MOST_VERSIONS: usize = 4;
@@ -30,7 +32,7 @@ pub enum Part {
     /// A node, labelled with its name and perhaps a remark. An absent one did not respond in time.
     Node { id: NodeId, label: String, is_fallback: bool, is_absent: bool },
     /// The version of a put, with its letter and the class of its colour.
-    Version { put: RequestId, name: String, hue: &'static str },
+    Version { put: RequestId, name: String, number: usize },
     /// A vector clock or a timestamp.
     Clock(String),
 }
@@ -205,7 +207,7 @@ impl<'a> Chips<'a> {
         let mut line = WhyLine::default();
         for (number, &put) in listed.by_ref().take(MOST_VERSIONS) {
             let name = Names::of(self.view).version(put, number);
-            line.push(WhyLine(vec![Part::Version { put, name, hue: hue(number) }]));
+            line.push(WhyLine(vec![Part::Version { put, name, number }]));
             if has_clocks && let Some(clock) = self.clock(put) {
                 line.push(WhyLine(vec![Part::Clock(clock)]));
             }
@@ -220,11 +222,11 @@ impl<'a> Chips<'a> {
 
     fn clock(&self, put: RequestId) -> Option<String> {
         if let Some(birth) = self.birth(put) {
-            return Some(self.notation.text(birth.versions, birth.dot));
+            return Some(version_clock(&self.notation, birth.versions, birth.dot));
         }
         let mut records = self.view.dot_events.get(self.key)?.iter();
         let versions = records.find_map(|id| left_by_crash(self.trace, *id, put))?;
-        Some(self.notation.text(versions, &versions.dot_of(put)?))
+        Some(version_clock(&self.notation, versions, &versions.dot_of(put)?))
     }
 
     pub(super) fn birth(&self, put: RequestId) -> Option<Birth<'_>> {

@@ -1,13 +1,13 @@
 //! The health chart: fault bands above lanes for requests, latency and convergence.
 
 use dynamo_check::audit::health::{Band, BandKind};
+use dynamo_explain::phrases::text::instant;
 use dynamo_scene::chart::axes::{Axes, add, rectangle, write};
 use dynamo_scene::chart::{Scale, export};
 use dynamo_scene::shape::{Anchor, Item, Point, Shape, number, place};
 use dynamo_scene::stage::{fitted, text_width};
 use dynamo_scene::svg::escaped;
 use dynamo_sim::Time;
-use dynamo_sim::english::instant;
 use dynamo_sim::trace::EventId;
 
 use super::{Interval, Timeline, describe};

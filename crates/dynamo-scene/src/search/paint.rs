@@ -1,10 +1,11 @@
 //! Draws a search: one row for each level, and the two replicas of the key at the bottom.
 
-use dynamo_analysis::letters::{Letters, hue, is_own_label};
+use dynamo_analysis::letters::{Letters, is_own_label};
 use dynamo_analysis::replicas::Notation;
 use dynamo_core::wire::Hash;
 use dynamo_core::{Versioning, Versions};
 use dynamo_explain::excerpt;
+use dynamo_explain::phrases::clocks::version_clock;
 use dynamo_explain::phrases::text::isolated;
 use dynamo_explain::phrases::{Names, listed};
 use dynamo_sim::trace::Trace;
@@ -14,6 +15,7 @@ use super::spacing::{CardDetail, Demand, Spacing};
 use super::{Level, Search, is_past};
 use crate::canvas::{Canvas, TEXT, cut, label_width};
 use crate::layout::area::Area;
+use crate::palette::hue;
 use crate::shape::{Anchor, Point, Shape, number, place};
 use crate::stage::{fitted, text_width};
 use crate::svg::Picture;
@@ -339,7 +341,7 @@ impl Painter<'_> {
             }
             let mut before = list(&letters.versions(&had[side]));
             if let (1, Some((dot, _))) = (had[side].siblings().len(), had[side].siblings().next()) {
-                before = format!("{before} {}", notation.text(&had[side], dot));
+                before = format!("{before} {}", version_clock(&notation, &had[side], dot));
             }
             let text = cut(&format!("{} {before}", if is_repaired { "had" } else { "has" }), width);
             self.canvas.text(

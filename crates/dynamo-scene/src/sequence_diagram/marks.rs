@@ -1,6 +1,6 @@
 //! What lies on the lines: stored versions, requests with their results, quorums and commands.
 
-use dynamo_analysis::letters::{hue, is_own_label, parse_label};
+use dynamo_analysis::letters::{is_own_label, parse_label};
 use dynamo_analysis::pick::Pick;
 use dynamo_analysis::quorums::counted;
 use dynamo_core::message::MessageKind;
@@ -16,6 +16,7 @@ use super::paint::{Frame, Painter};
 use super::read::Kind;
 use crate::canvas::{cut, label_width};
 use crate::layout::area::Area;
+use crate::palette::hue;
 use crate::shape::Point;
 
 impl<'a> Painter<'a> {

@@ -3,7 +3,6 @@
 
 use std::mem::{discriminant, take};
 
-use dynamo_analysis::letters::hue;
 use dynamo_analysis::pick::Pick;
 use dynamo_core::{Endpoint, Key, NodeId, RequestId, Store};
 use dynamo_explain::phrases::Names;
@@ -15,6 +14,7 @@ use super::Thing;
 use super::read::{Event, Kind};
 use crate::canvas::{Canvas, TEXT, cut, label_width};
 use crate::layout::area::Area;
+use crate::palette::hue;
 use crate::shape::{Anchor, Item, Point, Shape, Touch};
 
 /// What a diagram is drawn from.

@@ -1,6 +1,5 @@
 //! Messages as arrows, in the colour of the version that they carry.
 
-use dynamo_analysis::letters::hue;
 use dynamo_analysis::pick::Pick;
 use dynamo_core::id::Subject;
 use dynamo_core::message::MessageKind;
@@ -15,6 +14,7 @@ use super::paint::{Painter, between};
 use super::read::Kind;
 use crate::layout::area::Area;
 use crate::mark::cross;
+use crate::palette::hue;
 use crate::shape::Shape;
 
 impl Painter<'_> {

@@ -31,7 +31,7 @@ fn relation(scene: &Scene<'_>) -> Option<(&'static str, Vec<Wording>)> {
     let chips = |puts: &[RequestId]| {
         let numbers = scene.letters.numbers(puts.iter().copied());
         let chip = |it: &usize| Chip {
-            hue: dynamo_analysis::letters::hue(*it),
+            hue: crate::palette::hue(*it),
             is_superseded: !scene.letters.versions(&scene.latest).contains(it),
             ..Chip::plain(scene.spelled(&[*it]))
         };

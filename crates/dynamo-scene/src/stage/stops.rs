@@ -7,6 +7,7 @@ use dynamo_analysis::pick::Pick;
 use dynamo_analysis::replicas::ReplicaStatus;
 use dynamo_core::{ClientId, NodeId};
 use dynamo_explain::phrases;
+use dynamo_explain::phrases::replicas::status_word;
 use dynamo_explain::phrases::{Names, WAITING, machines, members};
 use dynamo_sim::english;
 use dynamo_sim::script::Quoted;
@@ -167,7 +168,7 @@ fn state(scene: &Scene<'_>, board: &Board, node: NodeId, view: &NodeView) -> Str
         parts.push(format!("suspected by {}", scene.names(&believers)));
     }
     if scene.status(node) == Some(ReplicaStatus::Stale) {
-        parts.push(ReplicaStatus::Stale.word().into());
+        parts.push(status_word(ReplicaStatus::Stale).into());
     }
     let quorum = board.quorum.as_ref().filter(|it| it.at == node.into());
     parts.extend(quorum.map(|it| it.words()));

@@ -1,6 +1,7 @@
 //! The four modes of free play. Links and scripts store Merkle as a view, so it is no [`Mode`].
 
 use dynamo_core::Key;
+use dynamo_explain::phrases::overview::mode_label;
 use dynamo_lessons::Tab;
 use dynamo_sim::Moment;
 
@@ -27,7 +28,7 @@ impl Topic {
 
     /// Its name on the page.
     pub fn label(self) -> &'static str {
-        self.mode().map_or(Tab::Merkle.label(), Mode::label)
+        self.mode().map_or(Tab::Merkle.label(), mode_label)
     }
 
     /// Its name in `mode=`.

@@ -1,6 +1,5 @@
 //! Applies the user's commands at the playhead, and plays them to their result.
 
-use dynamo_analysis::overview::shares;
 use dynamo_core::{Change, ClientId, Duration};
 use dynamo_sim::script::OperationCommand;
 use dynamo_sim::trace::Refused;
@@ -118,7 +117,7 @@ impl Session {
             return self.submit_preset(Preset::Tokens(tokens));
         }
         self.replay_in_place(&WhatIf::hashed_tokens())?;
-        let shares = shares::spread(&self.view().ring);
+        let shares = dynamo_explain::phrases::shares::spread(&self.view().ring);
         let text = format!(
             "The run now starts from hashed tokens, as in Dynamo. Nodes own {shares} of the ring."
         );

@@ -2,9 +2,9 @@
 
 use std::fmt;
 
-use dynamo_analysis::letters::hue;
 use dynamo_core::{Key, RequestId, Versions};
 use dynamo_explain::excerpt;
+use dynamo_scene::palette::hue;
 use dynamo_sim::trace::{Access, Started};
 use itertools::Itertools;
 

@@ -11,6 +11,7 @@ use dynamo_analysis::account::{Account, Statement};
 use dynamo_analysis::replicas::{Notation, merged};
 use dynamo_core::{Key, NodeId, RequestId, Versioning};
 use dynamo_explain::claims::Words;
+use dynamo_explain::phrases::clocks::version_clock;
 use dynamo_explain::steps::{RunStep, StepKind, StepSubject, versions};
 use dynamo_sim::view::RequestView;
 use dynamo_sim::{View, english};
@@ -170,7 +171,7 @@ impl Scene<'_> {
         let (latest, run) = (merged(self.view, self.key), self.run.get());
         let (notation, mut all) = (Notation::of(run.trace(), self.view, self.key), Vec::new());
         for put in puts {
-            let clock = notation.text(&latest, &latest.dot_of(*put)?);
+            let clock = version_clock(&notation, &latest, &latest.dot_of(*put)?);
             all.push(format!("{} {clock}", self.versions(&[*put])).replace(' ', "\u{a0}"));
         }
         Some(all.join(", ")).filter(|it| it.split_whitespace().count() <= 5)

@@ -1,8 +1,8 @@
 //! Texts for running on until an event happens.
 
+use dynamo_explain::phrases::text::instant;
 use dynamo_explain::phrases::until::until;
 use dynamo_sim::Time;
-use dynamo_sim::english::instant;
 use dynamo_sim::trace::Condition;
 use dynamo_sim::transcript::Row;
 

@@ -1,10 +1,9 @@
 //! All keys: tokens and weights.
 
-use dynamo_analysis::overview::shares::{
-    alternatives, name, poor_gain, spread, with_one_hashed_token,
-};
+use dynamo_analysis::overview::shares::{alternatives, poor_gain, with_one_hashed_token};
 use dynamo_analysis::overview::{share, share_range};
 use dynamo_core::{NodeId, Strategy};
+use dynamo_explain::phrases::shares::{name, spread};
 
 use super::*;
 

@@ -6,6 +6,7 @@ use dynamo_analysis::causality::Question;
 use dynamo_analysis::replicas::Notation;
 use dynamo_check::audit::Anomaly;
 use dynamo_core::{Key, NodeId, Operation, RequestId};
+use dynamo_explain::phrases::clocks::version_clock;
 use dynamo_explain::walkthrough::{Part, Story, WhyLine, WhyStep};
 use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::trace::{Access, DiskFault, Ended, EventId};
@@ -164,11 +165,11 @@ impl Comparison<'_> {
             TraceEvent::DiskCompleted { asked, outcome: dynamo_core::Outcome::Updated { dot, versions }, .. }
                 if matches!(run.trace().operation(*asked), Some(Operation::Update { request, .. }) if *request == put) =>
             {
-                Some(Part::Clock(notation.text(versions, dot)))
+                Some(Part::Clock(version_clock(&notation, versions, dot)))
             }
             TraceEvent::DiskChanged { fault: DiskFault::Finished, slots, .. } => {
                 let versions = slots.first()?.1.as_ref()?;
-                Some(Part::Clock(notation.text(versions, &versions.dot_of(put)?)))
+                Some(Part::Clock(version_clock(&notation, versions, &versions.dot_of(put)?)))
             }
             _ => None,
         });

@@ -1,6 +1,7 @@
 //! The steps of an explanation, as a list of buttons. Each shows its picture on the ring.
 
 use dynamo_explain::walkthrough::{Part, State, WhyLine, WhyStep};
+use dynamo_scene::palette::hue;
 use dynamo_session::session::Explain;
 use yew::prelude::*;
 
@@ -52,8 +53,9 @@ fn line(line: &WhyLine) -> Html {
             };
             span(class, label.into())
         }
-        Part::Version { name, hue, .. } => {
-            Chip { name: name.clone(), hue: Some(hue), is_hollow: false }.with(Html::default())
+        Part::Version { name, number, .. } => {
+            Chip { name: name.clone(), hue: Some(hue(*number)), is_hollow: false }
+                .with(Html::default())
         }
     };
     span("", line.0.iter().map(part).collect())

@@ -1,9 +1,9 @@
 //! Details of a client: its requests, and the contexts that it holds.
 
 use dynamo_core::ClientId;
+use dynamo_explain::phrases::text::instant;
 use dynamo_session::shown::Shown;
 use dynamo_sim::english;
-use dynamo_sim::english::instant;
 use itertools::Itertools;
 use yew::prelude::*;
 

@@ -3,10 +3,11 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
-use dynamo_analysis::letters::{hue, is_own_label};
+use dynamo_analysis::letters::is_own_label;
 use dynamo_core::RequestId;
 use dynamo_merge::json::syntax_error;
 use dynamo_merge::{Comparison, Draft};
+use dynamo_scene::palette::hue;
 use dynamo_session::merge::Merging;
 use dynamo_session::session::{Action, Merge};
 use dynamo_session::shown::Shown;

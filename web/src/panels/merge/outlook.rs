@@ -3,6 +3,7 @@
 use dynamo_analysis::inspect::history::{Version, VersionHistory};
 use dynamo_analysis::replicas::Notation;
 use dynamo_core::{ClientId, Key, RequestId, Value};
+use dynamo_explain::phrases::clocks::version_clock;
 use dynamo_session::session::{Action, Session};
 use dynamo_sim::View;
 use dynamo_sim::trace::Trace;
@@ -55,7 +56,10 @@ impl Outlook {
         let (history, notation) = (since(trace, view, key, puts), Notation::of(trace, view, key));
         let text = |version: &Version| {
             let (versions, dot) = version.births.first().map(|it| (&it.versions, &it.dot))?;
-            Some((notation.text(versions, dot), notation.dotted(versions, dot).is_some()))
+            Some((
+                version_clock(&notation, versions, dot),
+                notation.dotted(versions, dot).is_some(),
+            ))
         };
         let find = |put: &RequestId| history.versions.iter().find(|it| it.put == *put);
         puts.iter().map(|put| find(put).and_then(text).unwrap_or_default()).collect()
@@ -134,7 +138,7 @@ mod tests {
                 (&value, view.minted[&key()][outlook.number])
             );
             assert_eq!(
-                Notation::of(run.trace(), &view, &key()).text(stored, dot),
+                version_clock(&Notation::of(run.trace(), &view, &key()), stored, dot),
                 outlook.clock,
                 "seed {seed}"
             );

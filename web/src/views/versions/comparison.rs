@@ -3,6 +3,7 @@
 use dynamo_analysis::inspect::history::Version;
 use dynamo_analysis::replicas::{Clock, Dotted, Entry};
 use dynamo_core::Versioning;
+use dynamo_explain::phrases::clocks::{clock_text, included_writes};
 use itertools::Itertools;
 use yew::prelude::*;
 
@@ -97,7 +98,7 @@ fn table(letters: &[String; 2], clocks: &[Clock; 2], has_seen: [bool; 2]) -> Htm
     let only_right = right.entries.iter().filter(|it| left.entry(&it.actor).is_none());
     let rows = left.entries.iter().chain(only_right).map(|entry| {
         let [one, other] = clocks.each_ref().map(|clock| clock.entry(&entry.actor));
-        let counters = [one, other].map(|it| it.map_or_else(|| "0".to_string(), Entry::events));
+        let counters = [one, other].map(|it| it.map_or_else(|| "0".to_string(), included_writes));
         row(&entry.name, counters, [includes(one, other), includes(other, one)])
     });
     html! {
@@ -112,7 +113,7 @@ fn table(letters: &[String; 2], clocks: &[Clock; 2], has_seen: [bool; 2]) -> Htm
                 <tbody>
                     { for rows }
                     if left.timestamp.is_some() {
-                        { row("time", clocks.each_ref().map(Clock::to_string), [left.includes(right), right.includes(left)]) }
+                        { row("time", clocks.each_ref().map(clock_text), [left.includes(right), right.includes(left)]) }
                     }
                 </tbody>
             </table>
@@ -173,7 +174,7 @@ fn dots([a, b]: &[String; 2], versions: &[Dotted; 2], has_read: [bool; 2]) -> Ht
                 </tr></thead>
                 <tbody>
                     { row("dot", versions.each_ref().map(|it| it.name.clone())) }
-                    { row("context", versions.each_ref().map(|it| it.context.to_string())) }
+                    { row("context", versions.each_ref().map(|it| clock_text(&it.context))) }
                     { row("has seen the other", seen.map(answer)) }
                 </tbody>
             </table>

@@ -1,12 +1,15 @@
 //! The causal graph as chips with their clocks, and where a clock misrepresents history.
 
 use dynamo_analysis::inspect::history::{Birth, Version, VersionHistory};
-use dynamo_analysis::letters::{hue, is_own_label};
+use dynamo_analysis::letters::is_own_label;
 use dynamo_analysis::replicas::{Notation, merged};
 use dynamo_check::audit::Discard;
 use dynamo_core::{Key, Operation, RequestId, Versioning, Versions};
 use dynamo_explain::excerpt;
-use dynamo_explain::phrases::{Names, conflicts};
+use dynamo_explain::phrases::Names;
+use dynamo_explain::phrases::conflicts;
+use dynamo_explain::phrases::clocks::version_clock;
+use dynamo_scene::palette::hue;
 use dynamo_session::shown::written;
 use dynamo_sim::trace::Trace;
 use dynamo_sim::{TraceEvent, View, english};
@@ -120,7 +123,7 @@ impl<'a> Graph<'a> {
             };
             return html! { <>{ " " }<span class="hint">{ context }</span></> };
         }
-        let text = |birth: &Birth| self.notation.text(&birth.versions, &birth.dot);
+        let text = |birth: &Birth| version_clock(&self.notation, &birth.versions, &birth.dot);
         it.births
             .iter()
             .map(|birth| html! { <>{ " " }<code class="dot">{ text(birth) }</code></> })

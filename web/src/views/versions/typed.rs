@@ -3,6 +3,7 @@
 use dynamo_analysis::replicas::{Clock, Entry};
 use dynamo_core::NodeId;
 use dynamo_core::clock::Actor;
+use dynamo_explain::phrases::clocks::clock_text;
 use dynamo_lessons::typed_clock;
 use itertools::Itertools;
 
@@ -81,7 +82,7 @@ pub(crate) fn TypedClocks(TypedProps { first, is_withheld }: &TypedProps) -> Htm
         html! {
             <>
                 { comparison(&["P".into(), "Q".into()], &[left, right]) }
-                <p>{ "Merged: " }<code class="dot">{ merged.to_string() }</code></p>
+                <p>{ "Merged: " }<code class="dot">{ clock_text(&merged) }</code></p>
             </>
         }
     });

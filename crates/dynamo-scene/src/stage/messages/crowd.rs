@@ -1,7 +1,6 @@
 //! A crowd: so many messages that one cannot be told from the other. They are dots without ways,
 //! signs and words; thousands are only counted.
 
-use dynamo_analysis::letters::hue;
 use dynamo_analysis::pick::Pick;
 use dynamo_core::collections::Map;
 use dynamo_core::{Endpoint, Message};
@@ -11,6 +10,7 @@ use super::flight::{direction, part};
 use crate::layout::Size;
 use crate::layout::plan::Plan;
 use crate::mark::{drawn_hint, outline};
+use crate::palette::hue;
 use crate::shape::{Anchor, Item, Point, Shape, push_place};
 use crate::stage::parts::scene::Scene;
 

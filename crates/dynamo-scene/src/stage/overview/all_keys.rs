@@ -3,14 +3,15 @@
 
 use dynamo_analysis::overview::inventory::State;
 use dynamo_analysis::overview::rebalance::Rebalance;
-use dynamo_analysis::overview::shares::{Shares, has_hashed_tokens, spread};
+use dynamo_analysis::overview::shares::{Shares, has_hashed_tokens};
 use dynamo_analysis::overview::{Damage, Placement, Risk, share};
 use dynamo_analysis::pick::Pick;
 use dynamo_core::collections::Map;
 use dynamo_core::id::Subject;
 use dynamo_core::{Change, Endpoint, Message, NodeId, Ring, Store};
 use dynamo_explain::phrases::members;
-use dynamo_explain::phrases::overview::unit;
+use dynamo_explain::phrases::overview::{unit, up_word};
+use dynamo_explain::phrases::shares::spread;
 use dynamo_sim::english;
 use dynamo_sim::view::NodeView;
 
@@ -293,7 +294,7 @@ pub(in crate::stage) fn paint_notes(
                 let all = if state == State::Stale { stale } else { missing };
                 // The caption also counts the replicas that are crosses.
                 match outage.filter(|_| count < all) {
-                    Some(outage) => format!("{count} {} {}", look::name(state), outage.up()),
+                    Some(outage) => format!("{count} {} {}", look::name(state), up_word(outage)),
                     None => format!("{count} {}", look::name(state)),
                 }
             }
@@ -313,7 +314,7 @@ pub(in crate::stage) fn paint_notes(
     if let Some(outage) = outage {
         let subject = if plan.size.width > 640.0 { "a replica that is " } else { "" };
         let down = if outage.is_partition { "out of reach" } else { "down" };
-        for (id, word, is_down) in [("up", outage.up(), false), ("down", down, true)] {
+        for (id, word, is_down) in [("up", up_word(outage), false), ("down", down, true)] {
             lines.push(
                 plain(id, &format!("{subject}{word}"))
                     .marked(Look { is_down, ..look(State::Current) }),
@@ -327,7 +328,7 @@ pub(in crate::stage) fn paint_notes(
                 (_, true) => format!("{n} replicas or hints"),
                 (_, false) => format!("all {n} copies"),
             };
-            lines.push(plain("full", &format!("{copies} {}", outage.up())).marked(full));
+            lines.push(plain("full", &format!("{copies} {}", up_word(outage))).marked(full));
         }
         lines.push(key);
     } else if count > 0 {

@@ -5,7 +5,7 @@ use dynamo_analysis::overview::{Belief, GossipHop, Reason, Rumour, Telling};
 use dynamo_core::{Endpoint, Message, NodeId};
 use dynamo_explain::phrases::length;
 use dynamo_explain::phrases::members::standing;
-use dynamo_explain::phrases::overview::news;
+use dynamo_explain::phrases::overview::{hops_caption, news};
 use dynamo_sim::view::NodeView;
 
 use super::arrows::Arrow;
@@ -111,7 +111,7 @@ pub(in crate::stage) fn arrows(scene: &Scene<'_>, rumour: &Rumour) -> Vec<Arrow>
             };
             let blocked =
                 hops.iter().filter(|hop| !hop.is_in_flight(scene.view.moment)).map(|hop| {
-                    let title = GossipHop::caption(scene.view, &[*hop]);
+                    let title = hops_caption(scene.view, &[*hop]);
                     let arrow =
                         arrow(hop.from, hop.to, "blocked", Vec::new(), title, Some(hop.message));
                     Arrow { lost_at: Some(lost_at(scene, hop)), ..arrow }

@@ -4,6 +4,7 @@ use dynamo_analysis::overview::Risk;
 use dynamo_analysis::overview::inventory::State;
 
 use crate::layout::area::Area;
+use crate::palette::risk_class;
 use crate::shape::{Item, Point, Shape, number, place};
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -34,7 +35,7 @@ impl Look {
         let id = format!("{}.{}", name(self.state), u8::from(self.is_strong));
         match self.risk {
             Some(risk) => {
-                format!("{id}.{}.{}", if self.is_down { "down" } else { "up" }, risk.class())
+                format!("{id}.{}.{}", if self.is_down { "down" } else { "up" }, risk_class(risk))
             }
             None => id,
         }
@@ -45,7 +46,7 @@ impl Look {
         class += if self.is_down { "down" } else { name(self.state) };
         class += if self.is_strong { " strong" } else { "" };
         if let Some(risk) = self.risk {
-            class = class + " risk " + risk.class();
+            class = class + " risk " + risk_class(risk);
         }
         class
     }

@@ -1,10 +1,12 @@
 //! The texts of All keys during a fault: the keys at risk, and those for which requests work.
 
 use dynamo_analysis::overview::{Inventory, Outage, Predictions, Risk};
+use dynamo_explain::phrases::overview::{refuge_words, up_word, working_keys};
 use dynamo_sim::english;
 
 use super::legend::{self, Line};
 use crate::layout::area::Area;
+use crate::palette::risk_class;
 use crate::shape::Item;
 use crate::stage::parts::room::{Room, edges};
 use crate::stage::parts::scene::Scene;
@@ -16,10 +18,10 @@ const SHORT: [[&str; 3]; 2] =
 
 /// What is said of the keys with a risk, in full and for a narrow stage.
 fn predicate(outage: &Outage, risk: Risk) -> [String; 2] {
-    let (up, client) = (outage.up(), outage.client);
+    let (up, client) = (up_word(outage), outage.client);
     let (long, short) = match risk {
         Risk::Lost => ("lost for good".into(), "lost"),
-        Risk::Stranded => (format!("only {}", outage.refuge), "stranded"),
+        Risk::Stranded => (format!("only {}", refuge_words(outage)), "stranded"),
         Risk::Unreachable if outage.is_partition => {
             (format!("unreachable for {client}"), "unreachable")
         }
@@ -64,7 +66,7 @@ pub(in crate::stage) fn paint_headline(
                 lines.push(Line {
                     font: small,
                     key,
-                    ..Line::new(risk.class(), classes(risk)[1], text)
+                    ..Line::new(risk_class(risk), classes(risk)[1], text)
                 });
             }
         }
@@ -108,7 +110,7 @@ pub(in crate::stage) fn paint_availability(
     };
     let (_, r, w) = scene.view.settings.quorum.into();
     let both = |verb: &str, [sloppy, strict]: &[Predictions; 2]| {
-        format!("{verb}: {} if sloppy, {} if strict", sloppy.working(), strict.working())
+        format!("{verb}: {} if sloppy, {} if strict", working_keys(sloppy), working_keys(strict))
     };
     for font in [14.0, SMALLEST] {
         let lines = block(font, format!("Keys that work (R={r}, W={w})"), ["put", "get"], &both);
@@ -122,7 +124,7 @@ pub(in crate::stage) fn paint_availability(
             SMALLEST,
             format!("if {}", ids[0]),
             ["writable", "read fresh"],
-            &|ability, predictions| format!("{} {ability}", predictions[column].working()),
+            &|ability, predictions| format!("{} {ability}", working_keys(&predictions[column])),
         );
         lines.iter_mut().zip(ids).for_each(|(line, id)| line.id = id);
         legend::force(scene.plan, &lines, [column as f64 * 0.99, 1.0], room, items);

@@ -17,7 +17,7 @@ use super::look::{self, Look};
 use crate::layout::area::Area;
 use crate::layout::plan::Plan;
 use crate::layout::{angle_of, clockwise, spread_around, spread_between, turn};
-use crate::palette::node_class;
+use crate::palette::{node_class, risk_class};
 use crate::shape::{Item, Point, Shape, place};
 use crate::stage::parts::room::{Room, beside};
 use crate::stage::parts::scene::Scene;
@@ -182,7 +182,7 @@ impl<'a> Spokes<'a> {
                     .filter(|it| it.0 == risk)
                     .map(|it| plan.arc(radius, it.1, it.2))
                     .collect();
-                let class = risk.class();
+                let class = risk_class(risk);
                 items.push(Item::new(
                     format!("{kind}.{class}"),
                     format!("{kind} {class}"),

@@ -3,7 +3,7 @@
 use std::cell::{OnceCell, RefCell};
 
 use dynamo_analysis::gossip::{Phase, Spread};
-use dynamo_analysis::letters::{Letters, hue, is_own_label};
+use dynamo_analysis::letters::{Letters, is_own_label};
 use dynamo_analysis::overview::Overview;
 use dynamo_analysis::pick::Pick;
 use dynamo_analysis::quorums::Quorums;
@@ -24,6 +24,7 @@ use super::belief::Difference;
 use super::chip::{Chip, Source, Texts};
 use super::preference::Walk;
 use crate::layout::plan::Plan;
+use crate::palette::hue;
 
 /// In how many steps something fades.
 const FADES: u64 = 20;

@@ -4,6 +4,7 @@
 use dynamo_analysis::pick::Pick;
 use dynamo_analysis::replicas::NodeRole;
 use dynamo_core::ring::Position;
+use dynamo_explain::phrases::replicas::role_words;
 
 use super::{MOST_ITEMS, extent, has_free_tokens};
 use crate::layout::plan::Form;
@@ -167,8 +168,10 @@ fn paint_rank(scene: &Scene<'_>, step: &Step, angle: f64, items: &mut Vec<Item>)
     let Step { node, rank, choice, .. } = *step;
     let is_down = is_down(scene.view, node);
     let (look, role) = match choice {
-        Choice::Primary => ("primary", NodeRole::Primary { rank }.words(scene.view)),
-        Choice::Fallback(owner) => ("fallback", NodeRole::Fallback { owner }.words(scene.view)),
+        Choice::Primary => ("primary", role_words(NodeRole::Primary { rank }, scene.view)),
+        Choice::Fallback(owner) => {
+            ("fallback", role_words(NodeRole::Fallback { owner }, scene.view))
+        }
         Choice::SameZone => ("skipped", SKIPPED_ZONE.into()),
         Choice::Unused if is_down => ("skipped", "skipped, because it is down".into()),
         Choice::Unused => ("skipped", "a possible fallback".into()),

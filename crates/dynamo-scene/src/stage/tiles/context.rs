@@ -1,11 +1,11 @@
 //! The context of `put(key, context, value)` (4.1), as the letters of the versions that it covers.
 //! A client holds one for the focused key, and its put carries it.
 
-use dynamo_analysis::letters::hue;
 use dynamo_core::{ClientId, RequestId, Versioning};
 use dynamo_sim::script::ContextChoice;
 use dynamo_sim::trace::Access;
 
+use crate::palette::hue;
 use crate::stage::messages::crowd::is_crowd;
 use crate::stage::parts::chip::Chip;
 use crate::stage::parts::footer::Footer;

@@ -6,11 +6,12 @@ use std::fmt::Display;
 use dynamo_analysis::condition::copies;
 use dynamo_analysis::pick::Pick;
 use dynamo_analysis::replicas;
-use dynamo_analysis::replicas::NOT_REPLICA;
 use dynamo_core::collections::{Map, Set, map};
 use dynamo_core::storage::EngineKind;
 use dynamo_core::{Endpoint, Key, Message, NodeId, Slot, Store, Versioning};
+use dynamo_explain::phrases::clocks::clock_text;
 use dynamo_explain::phrases::machines::SignKind;
+use dynamo_explain::phrases::replicas::NOT_REPLICA;
 use dynamo_explain::phrases::{Names, machines, members, shortened};
 use dynamo_sim::english;
 use dynamo_sim::view::NodeView;
@@ -300,7 +301,7 @@ fn clock(scene: &Scene<'_>, state: &NodeView) -> Option<Note> {
     let key = scene.focus.filter(|_| scene.view.settings.config.versions != Versioning::Dotted)?;
     let stored = state.replica(key).filter(|it| it.siblings().len() == 1)?;
     let clock = replicas::clock(scene.view, key, stored, stored.siblings().next()?.0);
-    Some(Note::new("clock", Style::Clock, clock.to_string()).optional())
+    Some(Note::new("clock", Style::Clock, clock_text(&clock)).optional())
 }
 
 fn for_owner(owner: impl Display) -> String {

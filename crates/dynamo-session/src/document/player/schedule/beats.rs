@@ -2,8 +2,8 @@
 
 use std::mem::discriminant;
 
-use dynamo_analysis::overview::GossipHop;
 use dynamo_core::Duration;
+use dynamo_explain::phrases::overview::MANY_HOPS;
 use dynamo_explain::steps::{Plot, is_takeover, noted};
 use dynamo_sim::trace::EventId;
 use dynamo_sim::{Moment, View};
@@ -275,8 +275,8 @@ impl Beat {
     /// Goes on through the next beat.
     pub(super) fn absorb(&mut self, next: Beat) {
         if self.names_hops() && next.names_hops() {
-            self.text = GossipHop::MANY.into();
-            self.reading = self.reading.min(reading_time(GossipHop::MANY));
+            self.text = MANY_HOPS.into();
+            self.reading = self.reading.min(reading_time(MANY_HOPS));
         }
         self.spans.extend(next.spans);
         self.topics.extend(next.topics);

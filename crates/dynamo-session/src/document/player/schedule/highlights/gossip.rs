@@ -2,6 +2,7 @@
 
 use dynamo_analysis::overview::{GossipHop, Rumour};
 use dynamo_explain::phrases::Names;
+use dynamo_explain::phrases::overview::{MANY_HOPS, hops_caption};
 
 use super::{Feature, Flight, Highlight, Showing};
 use crate::trace::shared::SharedRun;
@@ -31,13 +32,13 @@ pub(crate) fn hops(showing: &Showing<'_>, run: &SharedRun) -> Vec<Highlight> {
             };
         let feature = if hop.is_lost { Feature::LostHop } else { Feature::Hop };
         if earlier >= MOST_NAMED {
-            all.push(Highlight::new(hop.start, hop.end.time, feature, GossipHop::MANY.into()));
+            all.push(Highlight::new(hop.start, hop.end.time, feature, MANY_HOPS.into()));
             continue;
         }
         if let Some(last) = all.last_mut().filter(|last| last.contains(hop.start.time)) {
             group.push(hop);
             last.add(hop.start.time, hop.end.time, feature);
-            last.text = format!("{origin}{}", GossipHop::caption(view, &group));
+            last.text = format!("{origin}{}", hops_caption(view, &group));
             continue;
         }
         // Nothing moves when the first node is told, so that has no beat of its own.
@@ -48,7 +49,7 @@ pub(crate) fn hops(showing: &Showing<'_>, run: &SharedRun) -> Vec<Highlight> {
             _ => String::new(),
         };
         group = vec![hop];
-        let text = format!("{origin}{}", GossipHop::caption(view, &group));
+        let text = format!("{origin}{}", hops_caption(view, &group));
         all.push(Highlight::new(hop.start, hop.end.time, feature, text));
     }
     all
