@@ -3,7 +3,7 @@
 //! Every record names the one input that it answers. Other causes are looked up among the records of
 //! the same request: the answers of a quorum, a silence, a version that a read did not find, a message
 //! that was still under way. The result is a short list of events in the order of time, the outcome
-//! last. `dynamo-scene` puts it into words.
+//! last. `dynamo-explain` puts it into words.
 
 mod answers;
 mod chain;

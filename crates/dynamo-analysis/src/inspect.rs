@@ -4,3 +4,4 @@
 pub mod cost;
 pub mod exchange;
 pub mod history;
+pub mod search;

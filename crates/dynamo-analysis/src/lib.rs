@@ -2,21 +2,22 @@
 #![deny(unreachable_pub)]
 
 pub mod account;
+pub mod belief;
 pub mod causality;
 pub mod changes;
 pub mod compare;
 pub mod condition;
 pub mod effects;
 pub mod gossip;
-pub mod hint_owner;
 pub mod inspect;
 pub mod letters;
+pub mod messages;
 pub mod network;
 pub mod overview;
 pub mod pick;
 pub mod quorums;
 pub mod replicas;
 pub mod replies;
-pub mod request;
+pub mod requests;
 pub mod wait;
 pub mod writes;

@@ -12,7 +12,7 @@ use dynamo_sim::view::{NodeView, RequestView};
 pub(crate) use crate::condition::stored;
 use crate::condition::{Copies, has_departed, has_siblings, stores_superseded};
 use crate::letters::{Letters, letter};
-pub use crate::request::latest_request;
+pub use crate::requests::latest_request;
 use clocks::Clocks;
 pub use clocks::{Clock, Dotted, Entry, clock};
 pub use notation::Notation;

@@ -5,7 +5,6 @@ pub mod causes;
 pub mod claims;
 pub mod differences;
 pub mod excerpt;
-pub mod label;
 pub mod narrative;
 pub mod notes;
 pub mod phrases;

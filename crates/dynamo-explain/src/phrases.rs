@@ -1,6 +1,6 @@
 //! Names and short descriptions that pictures and steps are worded with. `words` publishes them.
 
-pub mod badges;
+pub mod beliefs;
 mod checks;
 pub mod clocks;
 mod commands;
@@ -14,10 +14,13 @@ pub mod messages;
 mod names;
 pub mod overview;
 pub mod replicas;
+mod requests;
+pub mod search;
 mod settings;
 pub mod shares;
 pub mod tally;
 pub mod text;
+pub mod timers;
 pub(crate) mod told;
 pub mod until;
 
@@ -29,6 +32,7 @@ pub use faults::recovery_found;
 pub use messages::kind;
 pub(crate) use messages::loss;
 pub use names::Names;
+pub use requests::request_sentence;
 pub use settings::sloppy_with_primaries;
 
 pub use ends::{setback, setback_predicate};

@@ -9,6 +9,7 @@ pub mod explanation;
 mod faults;
 mod forwarding;
 mod handoff;
+pub mod label;
 mod membership;
 mod messages;
 pub mod naming;
@@ -26,6 +27,7 @@ mod sentences;
 mod subject;
 mod timeline;
 pub(crate) mod writes;
+mod writes;
 
 use dynamo_analysis::letters::Letters;
 use dynamo_analysis::wait::TimerWait;

@@ -33,6 +33,8 @@
 //! | `layout`, `network`, `mark`, `letters`, `excerpt`, `pick`, `shape`, `svg` | positions, reachability, message styles, version labels, shortened values, selection, shapes and SVG output |
 #![deny(unreachable_pub)]
 
+#[doc(hidden)]
+pub mod badges;
 mod canvas;
 #[doc(hidden)]
 pub mod chart;

@@ -2,7 +2,7 @@
 //! stored copy is; anything else is a small disc with a sign: a question, yes, no. The talk that
 //! goes on for ever is a dot.
 
-use dynamo_analysis::hint_owner::hint_owner;
+use dynamo_analysis::messages::hint_owner;
 use dynamo_core::id::{Subject, TaskKind};
 use dynamo_core::message::{GetOutcome, MessageKind, PutOutcome};
 use dynamo_core::{Message, NodeId};

@@ -1,340 +1,372 @@
-//! An anti-entropy exchange as a search: from the roots, through the branches that differ, to a key
-//! (paper 4.7). The path is read from the exchange's messages, so it outlasts the repair.
+//! Draws a search: one row for each level, and the two replicas of the key at the bottom.
 
-mod paint;
 mod spacing;
 
-use dynamo_analysis::inspect::exchange::Exchange;
 use dynamo_analysis::writes::EndedWrite;
-use dynamo_core::fact::ExchangeEnd;
-use dynamo_core::merkle::{Below, FAN_OUT, Path, Tree};
-use dynamo_core::message::{Compare, Found, Hashes, Places};
+use dynamo_analysis::inspect::search::Level;
+use dynamo_analysis::inspect::search::Search;
+use dynamo_analysis::inspect::search::is_past;
+use dynamo_analysis::letters::Letters;
+use dynamo_analysis::letters::is_own_label;
+use dynamo_analysis::replicas::Notation;
 use dynamo_core::wire::Hash;
-use dynamo_core::{Fact, Key, Message, NodeId, Versions};
-use dynamo_explain::phrases::text::key_words;
-use dynamo_sim::trace::EventId;
-use dynamo_sim::{Moment, Run, TraceEvent, View, english};
+use dynamo_core::Versions;
+use dynamo_sim::View;
+use dynamo_sim::english;
+use dynamo_core::Versioning;
+use dynamo_explain::excerpt;
+use dynamo_explain::phrases::clocks::version_clock;
+use dynamo_explain::phrases::search::brief_headline;
+use dynamo_explain::phrases::search::headline;
+use dynamo_explain::phrases::text::isolated;
+use dynamo_explain::phrases::Names;
+use dynamo_explain::phrases::listed;
+use dynamo_sim::trace::Trace;
 
-/// A comparison of two nodes' trees, along the path to one key.
-pub struct Search {
-    /// The node that asks, and its peer.
-    pub nodes: [NodeId; 2],
-    /// The exchange. Without one, only the roots are shown.
-    pub exchange: Option<Exchange>,
-    /// The keys that it found to differ, each with the message that began its repair.
-    pub stale: Vec<(EventId, Key)>,
-    /// The key at the end of the path.
-    pub key: Key,
-    /// The number of keys that both nodes replicate.
-    pub shared: usize,
-    /// The bytes of those keys.
-    pub bytes: usize,
-    /// The levels below the root.
-    pub levels: Vec<Level>,
-    /// Whether writes are in flight, and nothing else makes the trees differ.
-    pub is_being_written: bool,
-    /// Whether the headline counts only the keys of the tree that is drawn, and not all shared ones.
-    pub counts_one_tree: bool,
-    /// The number of trees with keys that both nodes replicate.
-    trees: usize,
-    /// The number of keys that differed at first, but that another exchange has repaired.
-    overtaken: usize,
-    /// The node whose disk has refused a repair, and the record that says so.
-    full: Option<(EventId, NodeId)>,
-    /// What the user has to do before the trees can be compared. It replaces the headline.
-    pub prerequisite: Option<String>,
-    /// The nodes whose tokens bound the tree's range.
-    bounds: [NodeId; 2],
-    roots: [Hash; 2],
-    /// The roots of the other range, on a ring of two that both nodes replicate.
-    other_roots: Option<[Hash; 2]>,
-    /// What each node had of the key, and the message from which that is known.
-    had: Option<(EventId, [Versions; 2])>,
-    repaired: Option<EventId>,
-    ended: Option<EventId>,
+use crate::canvas::{Canvas, TEXT, cut, label_width};
+use crate::layout::area::Area;
+use crate::palette::hue;
+use crate::shape::{Anchor, Point, Shape, number, place};
+use crate::stage::{fitted, text_width};
+use crate::svg::Picture;
+use spacing::{CardDetail, Demand, Spacing};
+
+const MARGIN: f64 = 10.0;
+const CELL: f64 = 24.0;
+/// The most siblings on a replica's card, and the most keys that are dots below a branch.
+const SIBLINGS: usize = 3;
+const DOTS: usize = 12;
+
+struct Painter<'a> {
+    search: &'a Search,
+    view: &'a View,
+    events: usize,
+    canvas: Canvas,
+    width: f64,
+    /// The left edge of the tree. A wide picture has the headings of the rows beside it.
+    left: f64,
+    spacing: Spacing,
+    /// The indices of the texts that a screen reader skips: those of cells that do not differ.
+    unspoken: Vec<usize>,
 }
 
-/// The branches or keys below one tree node.
-pub struct Level {
-    /// The message that brought their hashes.
-    sent: Option<EventId>,
-    is_leaf: bool,
-    /// The keys below each, and whether its hashes differ.
-    pub cells: Vec<(Vec<Key>, bool)>,
+/// The search after this many records. A deep tree may need more than the given height.
+pub fn picture(
+    search: &Search,
+    trace: &Trace,
+    view: &View,
+    events: usize,
+    size: (f64, f64),
+) -> Picture {
+    let (picture, _) = described(search, trace, view, events, size);
+    picture
 }
 
-fn keys_below(tree: &Tree, path: Path, keys: &mut Vec<Key>) {
-    match tree.below(path) {
-        Below::Keys(found) => keys.extend(found.into_iter().map(|it| it.0)),
-        Below::Branches(_) => (0..FAN_OUT).for_each(|it| keys_below(tree, path.child(it), keys)),
-    }
-}
-
-/// The keys in which two of their primaries differ, apart from those that a client is writing.
-fn differences(view: &View, nodes: [NodeId; 2]) -> Vec<Key> {
-    let differs = |key: &&Key| {
-        let [one, other] = nodes.map(|node| view.nodes.get(&node).and_then(|it| it.replica(key)));
-        let mut open = view.under_way.iter().filter_map(|id| view.requests.get(id));
-        one != other
-            && nodes.iter().all(|node| view.primaries(key).contains(node))
-            && open.all(|request| request.started.key != **key)
+/// The picture, and its text for a screen reader.
+pub fn described(
+    search: &Search,
+    trace: &Trace,
+    view: &View,
+    events: usize,
+    size: (f64, f64),
+) -> (Picture, String) {
+    let (width, height) = size;
+    let (left, large) = if width < 560.0 { (MARGIN, 14.0) } else { (160.0, 21.0) };
+    let demand = Demand {
+        levels: search.levels.len(),
+        values: most_values(search),
+        height,
+        is_wide: left > MARGIN,
     };
-    view.minted.keys().filter(differs).cloned().collect()
+    let spacing = demand.spacing();
+    let mut it = Painter {
+        search,
+        view,
+        events,
+        canvas: Canvas::default(),
+        width,
+        left,
+        spacing,
+        unspoken: Vec::new(),
+    };
+    let (mut headline, room) = (headline(search, view, events), width - 2.0 * MARGIN);
+    if text_width(&headline, large * 0.92) > room {
+        headline = brief_headline(search, view, events);
+    }
+    let headline = fitted(&headline, large * 0.86, room);
+    it.canvas.text("heading", Point::new(MARGIN, large), &headline, large, Anchor::Start);
+    let mut y = spacing.root_gap;
+
+    let differs = search.differs();
+    let pairs = [Some(search.roots), search.other_roots];
+    let share = (width - MARGIN - left) / pairs.iter().flatten().count() as f64;
+    let mut from = Point::new(left + share / 2.0, y);
+    for (roots, x) in pairs.into_iter().flatten().zip([from.x, from.x + share]) {
+        let [one, other] = [0, 1].map(|side| {
+            let hash = roots[side].to_string();
+            let hash = if roots[side] == Hash::default() { "empty" } else { &hash[..4] };
+            match share < 160.0 {
+                true => hash.into(),
+                false => format!(
+                    "{}: {hash}",
+                    cut(&view.name(search.nodes[side]), share.min(320.0) / 4.0)
+                ),
+            }
+        });
+        let (class, sign) = look(Some(roots[0] != roots[1]));
+        let text = format!("{one} {sign} {other}");
+        let area = Area::new(Point::new(x, y), (label_width(&text) + 24.0, CELL));
+        it.canvas.plate(class, area, 7.0, &text);
+    }
+    let (keys, is_repaired) = (search.keys(), is_past(search.repaired, events));
+    let range = if is_repaired {
+        "before the repair".into()
+    } else if search.other_roots.is_some() {
+        "one per range".into()
+    } else if keys == 0 && search.shared > 0 {
+        "an empty range".into()
+    } else if keys < search.shared {
+        format!("a range of {}", english::counted(keys, "key"))
+    } else {
+        String::new()
+    };
+    let is_only = search.other_roots.is_some_and(|[one, other]| (one != other) != differs);
+    let heading = match is_repaired {
+        true if is_only => "One root differed",
+        false if is_only => "One root differs",
+        true if differs => "The roots differed",
+        false if differs => "The roots differ",
+        _ => "The roots are equal",
+    };
+    it.heading(y, None, heading, &range);
+    for level in &search.levels {
+        y += spacing.level_gap;
+        let Some(next) = it.level(level, from.shifted(0.0, CELL / 2.0), y) else { break };
+        from = next;
+    }
+    if let Some((_, had)) = search.had.as_ref().filter(|it| is_past(Some(it.0), events)) {
+        y = it.replicas(trace, had, y + spacing.card_gap);
+    } else {
+        y += 30.0;
+    }
+    let spoken =
+        it.canvas.items.iter().enumerate().filter(|(index, _)| !it.unspoken.contains(index));
+    let text = spoken.filter_map(|(_, item)| item.shape.text()).collect::<Vec<_>>().join(". ");
+    (Picture { items: it.canvas.items, width, height: height.max(y + 4.0) }, text)
 }
 
-fn is_past(id: Option<EventId>, events: usize) -> bool {
-    id.is_some_and(|id| (id.0 as usize) < events)
+/// The most values that a card has before or after the repair, so that no row moves then.
+fn most_values(search: &Search) -> usize {
+    let Some((_, [one, other])) = &search.had else { return 1 };
+    let mut merged = one.clone();
+    merged.merge(other);
+    let counts = [one, other, &merged].map(|versions| versions.siblings().len());
+    counts.into_iter().fold(1, usize::max).min(SIBLINGS)
 }
 
-impl Search {
-    /// Follows an exchange to `wanted` if that key differed, or else to the first that did. Without
-    /// an exchange, it has the trees of `now`.
-    pub fn of(
-        run: &Run,
-        now: &View,
-        nodes: [NodeId; 2],
-        exchange: Option<Exchange>,
-        wanted: &Key,
-    ) -> Search {
-        let trace = run.trace();
-        let view_at = |id| run.view_at(trace.get(id).map_or(now.moment, |it| it.moment));
-        let sent = exchange.as_ref().map_or(&[][..], |it| &it.sent);
-        let (mut stale, mut answers, mut asked) = (Vec::new(), Vec::new(), Vec::new());
-        let mut offered = None;
-        for it in sent {
-            match trace.message(it.event).map(|it| it.1) {
-                Some(Message::Mend(write)) => {
-                    stale.push((it.event, write.slot.key.clone()));
-                    if offered.is_none() || write.slot.key == *wanted {
-                        offered = Some((it.event, write));
-                    }
+/// The class and the sign of two hashes that differ, are equal, or were not compared.
+fn look(differs: Option<bool>) -> (&'static str, &'static str) {
+    match differs {
+        Some(true) => ("unequal", "≠"),
+        Some(false) => ("equal", "="),
+        None => ("equal", ""),
+    }
+}
+
+impl Painter<'_> {
+    fn middle(&self) -> f64 {
+        (self.left + self.width - MARGIN) / 2.0
+    }
+
+    /// Names a row. On a narrow picture the texts are above it, and avoid the `path` that leads there.
+    fn heading(&mut self, y: f64, path: Option<f64>, text: &str, more: &str) {
+        let (mut at, mut aside) = (Point::new(MARGIN, y), Point::new(MARGIN, y + 18.0));
+        let (mut anchor, mut room) = (Anchor::Start, self.left + 5.0);
+        if self.left == MARGIN {
+            let (y, width) =
+                (y - if path.is_some() { 29.0 } else { 23.0 }, text_width(text, 12.6) + 6.0);
+            (at.y, aside, anchor) = (y, Point::new(self.width - MARGIN, y), Anchor::End);
+            match path {
+                Some(x) if x < MARGIN + width && x - MARGIN > label_width(more) => {
+                    (at.x, aside.x) = (x + 8.0, x - 8.0)
                 }
-                Some(Message::Hashes(Hashes { found: Found::Below(all), .. })) => {
-                    answers.extend(all.iter().map(|below| (it.event, below)));
-                }
-                Some(Message::Compare(Compare { at: Places::Inner(all), .. })) => asked.extend(all),
+                Some(x) if x < MARGIN + width => at.x = x + 8.0,
+                Some(x) if x > aside.x - label_width(more) => aside.x = x - 8.0,
                 _ => {}
             }
+            room = if aside.x < at.x { aside.x } else { aside.x - at.x - width + 20.0 };
         }
-        let key = offered.map_or(wanted, |it| &it.1.slot.key).clone();
-        let then = sent.get(1).map(|it| view_at(it.event));
-        let view = then.as_ref().unwrap_or(now);
-        let range_of = |key| view.ring.partition_of(view.ring.position(key));
-        let range =
-            answers.first().filter(|_| offered.is_none()).map_or(range_of(&key), |it| it.1.0);
-        let empty = || Tree::for_partition(&view.ring, range);
-        let mut trees = nodes.map(|it| view.trees_of(it));
-        let [own, mut both] = trees.each_mut().map(|it| it.remove(&range).unwrap_or_else(empty));
-        let other = trees[0].iter().next().filter(|_| view.ring.partitions().len() == 2);
-        let other_roots =
-            other.and_then(|(it, tree)| Some([tree.root(), trees[1].get(it)?.root()]));
-        let mut roots = [own.root(), both.root()];
-        if let Some((_, Message::Compare(Compare { at: Places::Roots(all), .. }))) =
-            sent.first().and_then(|it| trace.message(it.event))
-        {
-            roots[0] = all.iter().find(|it| it.0 == range).map(|it| it.1).unwrap_or_default();
-        }
-        let mut keys = Vec::new();
-        keys_below(&own, Path::ROOT, &mut keys);
-        for key in keys.iter().chain(stale.iter().map(|it| &it.1)) {
-            if range_of(key) == range && both.get(key).is_none() {
-                both.set(key, Some(Hash::default()));
+        self.canvas.text("heading", at, text, 13.0, Anchor::Start);
+        self.canvas.text("aside", aside, &cut(more, room), TEXT, anchor);
+    }
+
+    /// Draws a row, and returns where the path continues.
+    fn level(&mut self, level: &Level, from: Point, y: f64) -> Option<Point> {
+        let (key, cells) = (&self.search.key, &level.cells);
+        let is_known = is_past(level.sent, self.events);
+        let room = self.width - MARGIN - self.left;
+        let followed = cells.iter().position(|it| it.1 && it.0.contains(key)).filter(|_| is_known);
+        // The followed key has its whole name, and other keys have theirs if there is room.
+        let named = (label_width(key.as_str()) + 26.0).min(room / 2.0);
+        let named = if level.is_leaf && followed.is_some() { named } else { 0.0 };
+        let most = if level.is_leaf { ((room - named) / 18.0) as usize } else { cells.len() };
+        let shown = cells.len().min(most.max(1));
+        let first = followed.map_or(0, |it| (it + 1).saturating_sub(shown));
+        let others = shown as f64 - f64::from(u8::from(named > 0.0));
+        let slot = ((room - named) / others.max(1.0)).min(96.0);
+        let all = slot * others + named;
+        let mut x = (from.x - all / 2.0).min(self.left + room - all).max(self.left);
+        let (mut next, mut dots) = (None, String::new());
+        for (index, (keys, differs)) in cells.iter().enumerate().skip(first).take(shown) {
+            let is_followed = followed == Some(index);
+            let width = if is_followed && level.is_leaf { named } else { slot };
+            let at = Point::new(x + width / 2.0, y);
+            let (class, sign) = look(is_known.then_some(*differs));
+            let edge = if is_followed { "branch followed" } else { "branch" };
+            if self.left > MARGIN {
+                self.canvas.line(edge, from, at.shifted(0.0, -CELL / 2.0));
+            } else {
+                // Right angles leave room for the headings between the rows.
+                let d =
+                    format!("M{}V{}H{}v7", place(from), number(y - CELL / 2.0 - 7.0), number(at.x));
+                self.canvas.add(edge, Shape::Path { d });
             }
-        }
-
-        let end = exchange.as_ref().and_then(|it| it.ended);
-        let is_complete = matches!(end, Some((_, ExchangeEnd::Agreed)));
-        let mut overtaken = match sent.first() {
-            Some(first) if is_complete && !stale.is_empty() => {
-                differences(&view_at(first.event), nodes)
+            let mut text = sign.to_string();
+            if level.is_leaf && (is_followed || width >= 48.0) {
+                text = format!("{} {sign}", isolated(&cut(keys[0].as_str(), width - 8.0)));
             }
-            _ => Vec::new(),
-        };
-        overtaken.retain(|key| stale.iter().all(|(_, found)| found != key));
-        let (mut path, mut levels) = (Path::ROOT, Vec::new());
-        loop {
-            let answer = answers.iter().find(|(_, it)| (it.0, it.1) == (range, path));
-            let below = answer.map_or_else(|| both.below(path), |it| it.1.2.clone());
-            // An exchange that broke off has not followed every difference.
-            let open = if is_complete { Default::default() } else { own.difference(path, &below) };
-            let (is_leaf, mut cells, mut next) =
-                (matches!(below, Below::Keys(_)), Vec::new(), None);
-            for digit in 0..if is_leaf { 1 } else { FAN_OUT } {
-                let (child, mut keys) =
-                    (if is_leaf { path } else { path.child(digit) }, Vec::new());
-                keys_below(&both, child, &mut keys);
-                if is_leaf {
-                    for key in keys {
-                        let differs = stale.iter().any(|(_, found)| *found == key)
-                            || open.keys.contains(&key)
-                            || overtaken.contains(&key);
-                        cells.push((Vec::from([key]), differs));
-                    }
-                } else {
-                    let differs = asked.contains(&&(range, child))
-                        || open.paths.contains(&child)
-                        || keys.iter().any(|key| overtaken.contains(key));
-                    next = next.or((differs && keys.contains(&key)).then_some(child));
-                    cells.push((keys, differs));
-                }
+            self.canvas.plate(class, Area::new(at, (width - 3.0, CELL)), 6.0, &text);
+            if !(is_known && *differs) {
+                self.unspoken.push(self.canvas.items.len() - 1);
             }
-            levels.push(Level { sent: answer.map(|it| it.0), is_leaf, cells });
-            let (Some(child), Some(_)) = (next, answer) else { break };
-            path = child;
-        }
-
-        let had = offered.map(|(id, write)| {
-            let theirs = view_at(id).nodes.get(&nodes[1]).and_then(|it| it.replica(&key).cloned());
-            (id, [write.versions.clone(), theirs.unwrap_or_default()])
-        });
-        let (mut repaired, mut ended, mut full) = (None, None, None);
-        let last = end.map_or(trace.len(), |it| trace.count_until(Moment::end_of(it.0)));
-        let first = sent.first().map_or(last, |it| it.event.0 as usize);
-        for (id, record) in trace.iter_from(first).take(last - first) {
-            match &record.event {
-                TraceEvent::Noted { node, fact: Fact::DiskFull } => {
-                    let repairer = EndedWrite::behind(trace, id).and_then(|write| write.repairer());
-                    full = full.or((repairer == Some(nodes[0])).then_some((id, *node)));
-                }
-                TraceEvent::Noted { node, fact } if *node == nodes[0] => match fact {
-                    Fact::KeyRepaired { key: it, .. } if *it == key && full.is_none() => {
-                        repaired = Some(id)
-                    }
-                    Fact::AntiEntropyEnded { .. } | Fact::AntiEntropyStarted { .. } => {
-                        ended = Some(id)
-                    }
-                    _ => {}
-                },
-                TraceEvent::NodeCrashed { node } if *node == nodes[0] => ended = Some(id),
-                _ => {}
-            }
-            if ended.is_some() {
-                break;
-            }
-        }
-        let (mut shared, mut bytes) = (0, 0);
-        // Only after the repair does one node have all keys.
-        let ranges = ended.map(view_at).as_ref().unwrap_or(view).compare_trees(nodes);
-        for it in &ranges {
-            shared += it.keys[0].max(it.keys[1]);
-            bytes += it.bytes[0].max(it.bytes[1]);
-        }
-        let owners: Vec<_> = view.ring.partitions().collect();
-        let end = owners.iter().position(|(partition, _)| *partition == range).unwrap_or(0);
-        let bounds = [end + owners.len() - 1, end].map(|index| {
-            let (_, owner) = owners[index % owners.len()];
-            owner
-        });
-        Search {
-            is_being_written: false,
-            counts_one_tree: false,
-            trees: ranges.len(),
-            overtaken: overtaken.len(),
-            full,
-            prerequisite: None,
-            bounds,
-            nodes,
-            exchange,
-            stale,
-            key,
-            shared,
-            bytes,
-            levels,
-            roots,
-            other_roots,
-            had,
-            repaired,
-            ended,
-        }
-    }
-
-    /// Whether the exchange has ended within this many records.
-    pub fn is_over(&self, events: usize) -> bool {
-        is_past(self.ended, events)
-    }
-
-    /// Whether the roots differ.
-    pub fn differs(&self) -> bool {
-        self.roots[0] != self.roots[1]
-    }
-
-    fn keys(&self) -> usize {
-        self.levels[0].cells.iter().map(|(keys, _)| keys.len()).sum()
-    }
-
-    /// Which keys the tree covers, and how to read it.
-    pub fn legend(&self, view: &View) -> String {
-        if self.shared == 0 {
-            return "Each replica keeps a tree of hashes over its keys. These are empty.".into();
-        }
-        let [from, to] = self.bounds.map(|node| view.name(node));
-        let keys = english::counted(self.keys(), "key");
-        format!(
-            "This tree covers {keys}: the ring’s range from {from} to {to}. Each hash summarises all keys below it."
-        )
-    }
-
-    /// The result after this many records.
-    pub fn headline(&self, view: &View, events: usize) -> String {
-        self.result(view, events, false)
-    }
-
-    /// The keys that the headline says were searched. If a number of keys would contradict that of
-    /// the drawn tree, it counts trees instead.
-    fn searched_keys(&self) -> Option<usize> {
-        if !self.counts_one_tree || self.trees < 2 {
-            return Some(self.shared);
-        }
-        let is_drawn = |key| self.levels[0].cells.iter().any(|(keys, _)| keys.contains(key));
-        let shows_all_differences = self.levels.len() > 1
-            && self.overtaken == 0
-            && self.stale.iter().all(|(_, key)| is_drawn(key));
-        shows_all_differences.then(|| self.keys())
-    }
-
-    fn result(&self, view: &View, events: usize, is_brief: bool) -> String {
-        let [one, other] = self.nodes.map(|it| view.name(it));
-        let (found, keys) = (self.stale.len() + self.overtaken, self.searched_keys());
-        let shared = match keys {
-            Some(keys) => english::counted(keys, "key"),
-            None => english::counted(self.trees, "tree"),
-        };
-        let among = keys.map_or(shared.clone(), |keys| format!("{keys}"));
-        match &self.exchange {
-            None if let Some(text) = &self.prerequisite => text.clone(),
-            None if self.is_being_written => "A write changes the hashes above its key".into(),
-            None if self.shared == 0 => format!("{one} and {other} share no keys yet"),
-            None if self.roots[0] == self.roots[1] => {
-                format!("{one} and {other} agree on the range of {}", key_words(&self.key))
-            }
-            None => format!("{one} and {other} differ, but where?"),
-            Some(_)
-                if let Some((id, node)) = self.full
-                    && is_past(Some(id), events) =>
+            if is_followed {
+                next = Some(at);
+            } else if self.spacing.has_dots
+                && !level.is_leaf
+                && cells.iter().all(|it| it.0.len() <= DOTS)
             {
-                format!("Not repaired: {}’s disk is full", view.name(node))
-            }
-            Some(_) if !self.is_over(events) => format!("{one} and {other} search {shared}"),
-            Some(exchange @ Exchange { ended: Some((_, ExchangeEnd::Agreed)), .. }) => {
-                let hashes = english::counted_as(exchange.hashes(), "hash", "hashes");
-                let stale = english::counted(found, "stale key");
-                let trees = if keys.is_some() { String::new() } else { format!(" of {shared}") };
-                match found {
-                    0 if keys.is_none() => {
-                        format!("{shared} with {} keys equal, checked with {hashes}", self.shared)
-                    }
-                    0 => format!("{shared} equal, checked with {hashes}"),
-                    2.. if keys.is_some_and(|keys| found >= keys) => {
-                        format!("This search had to copy all {shared}")
-                    }
-                    2.. if found >= self.shared => {
-                        format!("This search had to copy all {} keys{trees}", self.shared)
-                    }
-                    _ if is_brief => format!("{stale} in {among}, {hashes}"),
-                    _ => format!("{stale} in {among}, found with {hashes}"),
+                for dot in 0..keys.len() {
+                    let (column, row) = ((dot % 4) as f64 - 1.5, (dot / 4) as f64);
+                    let at = at.shifted(column * (width / 5.0).min(6.0), 17.0 + row * 5.0);
+                    dots += &format!("M{}h0", place(at));
                 }
             }
-            Some(_) => format!("The exchange of {one} and {other} broke off"),
+            x += width;
         }
+        self.canvas.add("skipped-keys", Shape::Dots { d: dots, size: 3.2 });
+        let skipped: usize =
+            cells.iter().filter(|it| !it.1 || !is_known).map(|it| it.0.len()).sum();
+        let has_skipped = skipped > 0;
+        let skipped = english::counted(skipped, "key");
+        let differing = cells.iter().filter(|it| it.1).count();
+        let (text, more) = match (is_known, level.is_leaf) {
+            (false, _) => ("Not compared".into(), skipped),
+            (_, true) => {
+                (english::counted_as(differing, "key differs", "keys differ"), skipped + " equal")
+            }
+            _ => (
+                english::counted_as(differing, "branch differs", "branches differ"),
+                skipped + " skipped",
+            ),
+        };
+        self.heading(y, Some(from.x), &text, if has_skipped { &more } else { "" });
+        next
+    }
+
+    /// Draws both replicas of the key and what their clocks decide. Returns the lower edge.
+    fn replicas(&mut self, trace: &Trace, had: &[Versions; 2], y: f64) -> f64 {
+        let (view, key) = (self.view, &self.search.key);
+        let (letters, names) = (Letters::of(view, Some(key)), Names::of(view));
+        let (notation, values) = (Notation::of(trace, view, key), excerpt::values(view, key));
+        let list = |it: &[usize]| listed(&names.versions(&letters, it));
+        let mut merged = had[0].clone();
+        merged.merge(&had[1]);
+        let kept = letters.versions(&merged);
+        let mut replaced = [letters.versions(&had[0]), letters.versions(&had[1])].concat();
+        replaced.retain(|it| !kept.contains(it));
+        let verdict = match (&kept[..], &replaced[..]) {
+            ([_], []) => format!("{} is copied", list(&kept)),
+            (_, []) => format!("{} siblings are kept", kept.len()),
+            ([_], _) => format!("{} replaces {}", list(&kept), list(&replaced)),
+            // The sets do not record which of several siblings superseded a version.
+            (_, [_]) => format!("{} is superseded", list(&replaced)),
+            _ => format!("{} are superseded", list(&replaced)),
+        };
+        let heading = match view.settings.config.versions {
+            _ if had.iter().any(Versions::is_empty) => "One node lacks it",
+            Versioning::Dotted | Versioning::Clocks => "Its clocks decide",
+            _ => "Timestamps decide",
+        };
+        let is_refused = is_past(self.search.full.map(|(id, _)| id), self.events)
+            && self.search.repaired.is_none();
+        self.heading(y, None, heading, if is_refused { "the disk is full" } else { &verdict });
+
+        let room = (self.width - MARGIN - self.left).min(520.0);
+        let (width, middle) = (room * 0.43, self.middle());
+        let is_repaired = is_past(self.search.repaired, self.events);
+        let shown = [0, 1].map(|side| if is_repaired { &merged } else { &had[side] });
+        let rows = shown[0].siblings().len().max(shown[1].siblings().len()).clamp(1, SIBLINGS);
+        let detail = self.spacing.detail;
+        let is_one_line = detail == CardDetail::OneLine;
+        let height = detail.height(rows);
+        let first_value = y + detail.first_value();
+        for (side, sign) in [(0, -1.0), (1, 1.0)] {
+            let centre = Point::new(middle + sign * (room - width) / 2.0, y - 12.0 + height / 2.0);
+            let card = Area::new(centre, (width, height));
+            self.canvas.add("replica-card", card.shape(9.0));
+            let (at, is_stale) =
+                (Point::new(card.left() + 8.0, y + 1.0), !had[side].includes(&merged));
+            let name_room = if is_one_line { width / 2.0 } else { width - 60.0 };
+            let name = cut(&view.name(self.search.nodes[side]), name_room);
+            let indent = if is_one_line { text_width(&name, 14.0) + 6.0 } else { 0.0 };
+            self.canvas.text("heading", at, &name, 14.0, Anchor::Start);
+            if is_stale {
+                let (class, text) =
+                    if is_repaired { ("current", "repaired") } else { ("stale", "stale") };
+                if !is_one_line {
+                    self.canvas.text(class, at.shifted(width - 16.0, 0.0), text, TEXT, Anchor::End);
+                }
+                let reach = sign * (room / 2.0 - width - 2.0);
+                let ends = [-reach, reach].map(|x| Point::new(middle + x, centre.y + sign * 6.0));
+                let hue = letters.versions(&had[1 - side]).last().map_or("plain", |it| hue(*it));
+                self.canvas.line(&format!("rung {hue}"), ends[0], ends[1]);
+                self.canvas.tip(hue, ends[0], ends[1]);
+            }
+            let all = shown[side].siblings().len();
+            for (row, (_, sibling)) in shown[side].siblings().take(SIBLINGS).enumerate() {
+                let area = Area::new(
+                    Point::new(centre.x + indent / 2.0, first_value + 23.0 * row as f64),
+                    (width - indent - 12.0, 20.0),
+                );
+                let number = letters.index(sibling.request).unwrap_or_default();
+                let fits = |text: &str| label_width(text) < width - indent - 32.0;
+                let value = excerpt::of(sibling.text().unwrap_or("deleted"), &values, &fits);
+                if row + 1 == SIBLINGS && all > SIBLINGS {
+                    self.canvas.plate("equal", area, 5.0, &format!("{} more", all - row));
+                } else {
+                    let mut text = names.version(sibling.request, number);
+                    if !is_own_label(&text, &value) {
+                        text += &format!(": {}", isolated(&value));
+                    }
+                    self.canvas.plate(&format!("data {}", hue(number)), area, 5.0, &text);
+                }
+            }
+            if detail != CardDetail::Full {
+                continue;
+            }
+            let mut before = list(&letters.versions(&had[side]));
+            if let (1, Some((dot, _))) = (had[side].siblings().len(), had[side].siblings().next()) {
+                before = format!("{before} {}", version_clock(&notation, &had[side], dot));
+            }
+            let text = cut(&format!("{} {before}", if is_repaired { "had" } else { "has" }), width);
+            self.canvas.text(
+                "aside",
+                Point::new(at.x, card.bottom() - 12.0),
+                &text,
+                TEXT,
+                Anchor::Start,
+            );
+        }
+        y - 12.0 + height
     }
 }

@@ -36,9 +36,11 @@ mod waiting;
 
 use std::cell::OnceCell;
 
+use dynamo_analysis::belief;
 use dynamo_analysis::overview::Overview;
 use dynamo_analysis::pick::Pick;
 use dynamo_analysis::quorums::Quorums;
+use dynamo_analysis::requests::trail::Trail;
 use dynamo_analysis::wait::TimerWait;
 use dynamo_core::{Key, NodeId, RequestId};
 use dynamo_sim::View;
@@ -56,15 +58,11 @@ use parts::scene::Scene;
 pub use gestures::knife::{Knife, knife};
 pub use gestures::lasso::{Lasso, NoCut, Stops, cut_off, lasso, marks};
 pub use messages::crowd::{in_crowd, is_crowd};
-pub use messages::held::{GET_THROUGH, RELEASE, behind_held};
-pub use messages::transfers::transfer_caption;
-pub use parts::belief;
+pub use messages::held::{GET_THROUGH, RELEASE};
 pub use parts::symbols::{SYMBOL, symbol};
 pub use parts::text::{fitted, text_width};
-pub use parts::trail::Trail;
 pub use power::{POWER, REACH_SUFFIX};
 pub use scale::{MORE_NODES, ONE_TOKEN, SCALE};
-pub use selection::{FLUSHES_BUFFER, SCANS_FOR_HINTS};
 pub use stops::CONFLICT;
 
 /// A view as shapes, from the back to the front. The versions of the key in focus give the hues;
@@ -247,9 +245,8 @@ impl<'a> Drawing<'a> {
                 .collect();
         }
         let eyes = self.eyes.filter(|eyes| view.nodes.contains_key(eyes));
-        let differences =
-            eyes.map(|it| parts::belief::differences(view, it, focus)).unwrap_or_default();
-        let believed = eyes.map(|it| parts::belief::believed(view, it));
+        let differences = eyes.map(|it| belief::differences(view, it, focus)).unwrap_or_default();
+        let believed = eyes.map(|it| belief::believed(view, it));
         let view = believed.as_ref().unwrap_or(view);
         let kept = last.0.take().filter(|_| wanted == [Layer::Messages]);
         let (plan, taken, texts) = match kept {

@@ -3,9 +3,9 @@
 use dynamo_analysis::causality::{Question, explain};
 use dynamo_analysis::letters::Letters;
 use dynamo_explain::causes;
-use dynamo_explain::label::record_label;
 use dynamo_explain::phrases::Names;
 use dynamo_explain::source::Source;
+use dynamo_explain::steps::label::record_label;
 use dynamo_scene::sequence_diagram::{Context, Events, Scope};
 use dynamo_scene::shape::Shape;
 use dynamo_sim::{Moment, Run, Script, TraceEvent};

@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 
 use dynamo_analysis::pick::Pick;
 use dynamo_core::{Key, NodeId};
-use dynamo_explain::label::record_label;
+use dynamo_explain::steps::label::record_label;
 use dynamo_scene::layout::{Size, WIDTH};
 use dynamo_scene::shape::{Item, Point, Shape, Touch, number};
 use dynamo_scene::stage::in_crowd;

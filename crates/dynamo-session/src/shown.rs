@@ -20,7 +20,7 @@ use std::rc::Rc;
 
 use dynamo_analysis::pick::Pick;
 use dynamo_analysis::quorums::{Counted, Quorums};
-use dynamo_analysis::request::latest_request;
+use dynamo_analysis::requests::latest_request;
 use dynamo_core::{Key, NodeId, RequestId, Zone};
 use dynamo_explain::phrases::Names;
 use dynamo_explain::walkthrough::Highlight;

@@ -4,11 +4,12 @@
 mod stage;
 
 use dynamo_analysis::inspect::exchange::Exchange;
+use dynamo_analysis::inspect::search::Search;
 use dynamo_analysis::pick::Pick;
 use dynamo_core::{Duration, Fact};
 use dynamo_explain::phrases::Names;
 use dynamo_explain::source::Source;
-use dynamo_scene::search::Search;
+use dynamo_scene::search;
 use dynamo_scene::sequence_diagram::{Context, Events, Page, Scope};
 use dynamo_scene::shape::Shape;
 use dynamo_scene::svg::Picture;
@@ -162,7 +163,7 @@ fn a_deep_search_keeps_the_path_to_each_stale_key() {
         for (keys, differs) in search.levels.iter().flat_map(|it| &it.cells) {
             assert_eq!(*differs, keys.iter().any(|it| repaired.contains(&it)));
         }
-        let all = texts(&search.picture(trace, &view, trace.len(), (360.0, 320.0)));
+        let all = texts(&search::picture(&search, trace, &view, trace.len(), (360.0, 320.0)));
         assert!(all.starts_with(&format!("{} stale keys", repaired.len())), "{all}");
         assert!(all.contains(&format!("{key} ≠")) && all.contains("repaired"), "{all}");
     }

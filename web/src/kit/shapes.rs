@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use dynamo_explain::phrases::badges::{Origin, badge_of};
+use dynamo_scene::badges::{Origin, badge_of};
 use dynamo_scene::shape::{Item, Shape, number};
 use yew::prelude::*;
 

@@ -1,6 +1,6 @@
 //! The help: what there is to read, the legend and the keys.
 
-use dynamo_explain::phrases::badges::{BADGES, Badge, badge_of};
+use dynamo_scene::badges::{BADGES, Badge, badge_of};
 use dynamo_scene::stage::{SYMBOL, symbol};
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::Select;

@@ -2,8 +2,8 @@
 
 use crate::kit::prelude::*;
 use crate::state::store::use_dispatch;
-use dynamo_explain::phrases::badges::Origin;
 use dynamo_explain::phrases::command_help;
+use dynamo_scene::badges::Origin;
 use dynamo_session::session::{Action, Session};
 use dynamo_sim::script::{COMMANDS, CommandSpec};
 

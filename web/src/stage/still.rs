@@ -1,8 +1,9 @@
 //! A stage that reacts to nothing, for a topic's card and for a replay.
 
+use dynamo_analysis::requests::trail::Trail;
 use dynamo_scene::layout::Size;
 use dynamo_scene::shape::Item;
-use dynamo_scene::stage::{Layer, Trail};
+use dynamo_scene::stage::Layer;
 use dynamo_session::shown::ring_data::{Frame, RingData};
 use yew::prelude::*;
 

@@ -2,9 +2,11 @@
 
 use std::rc::Rc;
 
+use dynamo_analysis::inspect::search::Search;
 use dynamo_core::Key;
+use dynamo_explain::phrases;
 use dynamo_explain::steps::Repair;
-use dynamo_scene::search::Search;
+use dynamo_scene::search;
 use dynamo_scene::svg::Picture;
 use dynamo_session::commands::merkle::too_many_tokens;
 use dynamo_session::shown::Shown;
@@ -23,7 +25,7 @@ pub(crate) fn draw(sight: &RingData, size: (f64, f64)) -> Option<Picture> {
 
 fn draw_in(scope: Scope, sight: &RingData, size: (f64, f64)) -> Option<Picture> {
     let search = scope.search(sight, scope.exchange(sight), sight.focus.as_ref()?)?;
-    Some(search.picture(sight.run.get().trace(), &sight.view, sight.events, size))
+    Some(search::picture(&search, sight.run.get().trace(), &sight.view, sight.events, size))
 }
 
 /// The trees of two replicas. A new `key` resets what was chosen in them.
@@ -65,7 +67,8 @@ fn Trees(TreesProps { shown, scope }: &TreesProps) -> Html {
     let is_over = Option::as_ref(&search).is_some_and(|search| search.is_over(events));
     use_result_in_view(&node, is_over, size);
     let Some(search) = &*search else { return html! {} };
-    let (picture, label) = search.described(shown.run.get().trace(), &shown.view, events, size);
+    let (picture, label) =
+        search::described(search, shown.run.get().trace(), &shown.view, events, size);
 
     let mut pages: Vec<_> = past_repairs(&sight).iter().copied().map(Some).collect();
     if !pages.contains(&usual) {
@@ -136,6 +139,8 @@ fn legend(search: &Search, shown: &Shown) -> Html {
     let exchange = search.exchange.as_ref().filter(|_| search.is_over(shown.events));
     match exchange.is_some_and(|exchange| exchange.bytes() >= search.bytes) {
         true => html! { <p>{ "A tree saves bytes only if many keys are equal." }</p> },
-        false => html! { <p class="tree-legend">{ search.legend(&shown.view) }</p> },
+        false => {
+            html! { <p class="tree-legend">{ phrases::search::legend(search, &shown.view) }</p> }
+        }
     }
 }

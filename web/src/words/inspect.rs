@@ -1,11 +1,11 @@
 //! Texts for version graphs, Merkle trees, costs, and the views of single nodes.
 
+use dynamo_analysis::belief;
 use dynamo_analysis::inspect::cost::{Awaited, Cost, WaitingPeriod};
 use dynamo_analysis::inspect::history::Holder;
 use dynamo_analysis::letters::Letters;
 use dynamo_core::{Duration, Key, NodeId, RequestId, Timer};
-use dynamo_explain::phrases::Names;
-use dynamo_scene::stage::belief;
+use dynamo_explain::phrases::{Names, beliefs};
 use dynamo_sim::{Time, View, transcript};
 
 /// How a node holds a version, as the end of `n3 ...`.
@@ -30,7 +30,7 @@ fn differences(view: &View, focus: Option<&Key>, node: NodeId) -> Vec<String> {
         letters.join(" ")
     };
     let all = belief::differences(view, node, focus);
-    all.iter().map(|it| belief::said(it, node, &letters, Names::of(view))).collect()
+    all.iter().map(|it| beliefs::said(it, node, &letters, Names::of(view))).collect()
 }
 
 /// The same in one sentence.

@@ -4,10 +4,11 @@ use std::collections::BTreeSet;
 
 use dynamo_analysis::overview::Mode;
 use dynamo_analysis::pick::Pick;
+use dynamo_analysis::requests::trail::Trail;
 use dynamo_core::{ClientId, Endpoint, Key, NodeId, RequestId, Timer, Versioning};
 use dynamo_scene::layout::Size;
 use dynamo_scene::shape::{Item, Touch};
-use dynamo_scene::stage::{Layer, Trail};
+use dynamo_scene::stage::Layer;
 use dynamo_session::selection::Selection;
 use dynamo_session::shown::Shown;
 use dynamo_session::shown::ring_data::{Frame, RingData};

@@ -1,5 +1,7 @@
 //! Words for joins and leaves, and how a node stands to the ring.
 
+use std::fmt::Display;
+
 use dynamo_analysis::condition::members::Standing;
 use dynamo_core::{BadChange, Change, NodeId, Strategy};
 use dynamo_sim::{View, english};
@@ -66,4 +68,9 @@ pub fn standing(view: &View, node: NodeId) -> Option<&'static str> {
         Standing::Left => Some("has left"),
         Standing::Outsider => Some("not a member"),
     }
+}
+
+/// A transfer of ranges in progress.
+pub fn transfer_caption(from: impl Display, ranges: impl Display, to: impl Display) -> String {
+    format!("{from} transfers {ranges} to {to}")
 }

@@ -13,7 +13,7 @@ use crate::phrases::{key_words, listed};
 
 /// Where a key belongs while its request is in flight, and where it is once a put has succeeded.
 pub(super) fn stored(view: &View, placement: &Placement, key: &Key) -> Option<String> {
-    let request = dynamo_analysis::request::latest_request(view, key)?;
+    let request = dynamo_analysis::requests::latest_request(view, key)?;
     let Some((_, ended, _)) = &request.ended else {
         // The request's own captions name versions and messages, which All keys does not draw.
         let replicas: Vec<String> =

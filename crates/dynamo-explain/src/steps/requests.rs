@@ -3,7 +3,7 @@
 
 pub(super) mod captions;
 
-use dynamo_analysis::hint_owner::hint_owner;
+use dynamo_analysis::messages::hint_owner;
 use dynamo_core::{Duration, Fact, Message, NodeId, Operation, Outcome, RequestId};
 use dynamo_sim::trace::{Access, Ended, EventId, Loss, Started};
 use dynamo_sim::{Command, Time, TraceEvent};

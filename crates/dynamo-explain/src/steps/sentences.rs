@@ -2,7 +2,7 @@
 //! exhaustive, so a new event does not compile without a sentence. Sentences that depend on the run
 //! are in the file of their mechanism.
 
-use dynamo_analysis::hint_owner::hint_owner;
+use dynamo_analysis::messages::hint_owner;
 use dynamo_analysis::overview::{Overview, Rumour};
 use dynamo_core::config::CoordinatorChoice;
 use dynamo_core::fact::ExchangeEnd;

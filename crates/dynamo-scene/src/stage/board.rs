@@ -3,6 +3,7 @@
 
 use dynamo_analysis::overview::Overview;
 use dynamo_analysis::pick::Pick;
+use dynamo_analysis::requests::trail::Trail;
 use dynamo_core::{Endpoint, Key};
 
 use super::messages::crowd::is_crowd;
@@ -14,7 +15,6 @@ use super::parts::quorum::Quorum;
 use super::parts::room::{Room, Taken, edges};
 use super::parts::scene::Scene;
 use super::parts::text::{SMALLEST, text_width};
-use super::parts::trail::Trail;
 use super::ring::{keys, partition, walk};
 use super::tiles::tile::Tile;
 use super::{headline, labels, messages, overlap, ring, scale, selection, tiles};

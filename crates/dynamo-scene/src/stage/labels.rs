@@ -1,9 +1,9 @@
 //! The words around the tiles: the names of sides, zones and lines, and notes on the whole cluster.
 
+use dynamo_analysis::belief::Difference;
 use dynamo_core::{Endpoint, Ring, Strategy};
 use dynamo_sim::english;
 
-use super::parts::belief::Difference;
 use super::parts::room::{Room, beside, edges, inward, touching};
 use super::parts::scene::Scene;
 use super::parts::text::{REGULAR, SMALLEST, centred, text_width};

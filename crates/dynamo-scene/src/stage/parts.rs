@@ -1,6 +1,5 @@
 //! What the other folders share: what to show, text, chips and free room.
 
-pub mod belief;
 pub(super) mod chip;
 pub(super) mod footer;
 pub(super) mod preference;
@@ -9,4 +8,3 @@ pub(super) mod room;
 pub(super) mod scene;
 pub(super) mod symbols;
 pub(super) mod text;
-pub(super) mod trail;

@@ -1,13 +1,13 @@
 //! Explains a ring that is magnified or striped, and names the small nodes that play a part.
 
 use dynamo_analysis::pick::Pick;
+use dynamo_analysis::requests::trail::Trail;
 use dynamo_core::{NodeId, Strategy};
 use dynamo_explain::phrases::machines::SignKind;
 
 use super::parts::room::{Room, edges, inward, touching};
 use super::parts::scene::Scene;
 use super::parts::text::{REGULAR, SMALLEST, centred, starting, text_width};
-use super::parts::trail::Trail;
 use super::tiles::content::{State, Style};
 use super::tiles::tile::Tile;
 use crate::layout::area::Area;

@@ -4,6 +4,7 @@ use std::f64::consts::TAU;
 
 use dynamo_analysis::pick::Pick;
 use dynamo_core::{NodeId, Timer};
+use dynamo_explain::phrases::timers::{FLUSHES_BUFFER, SCANS_FOR_HINTS};
 use dynamo_sim::Time;
 
 use super::parts::room::{Room, beside, inward};
@@ -12,11 +13,6 @@ use super::parts::text::{SMALLEST, starting, text_width};
 use super::tiles::tile::Tile;
 use crate::layout::arc;
 use crate::shape::{Item, Point, Shape};
-
-/// What a node does when its handoff timer fires.
-pub const SCANS_FOR_HINTS: &str = "scans for hints to deliver";
-/// What a node does when its flush timer fires.
-pub const FLUSHES_BUFFER: &str = "flushes its write buffer";
 
 /// The radius of a timer, and the steps in which it runs down.
 const DIAL: f64 = 6.0;

@@ -8,11 +8,9 @@ use dynamo_analysis::replicas::ReplicaStatus;
 use dynamo_core::{ClientId, NodeId};
 use dynamo_explain::phrases;
 use dynamo_explain::phrases::replicas::status_word;
-use dynamo_explain::phrases::{Names, WAITING, machines, members};
+use dynamo_explain::phrases::{Names, machines, members};
 use dynamo_sim::english;
-use dynamo_sim::script::Quoted;
-use dynamo_sim::trace::Access;
-use dynamo_sim::view::{NodeView, RequestView};
+use dynamo_sim::view::NodeView;
 
 use super::board::Board;
 use super::overview::spokes::Spokes;
@@ -191,7 +189,10 @@ fn client(scene: &Scene<'_>, client: ClientId) -> String {
         None => format!("{client}: a client"),
         Some((id, request)) => {
             let flag = scene.flag(id).map(|it| format!(" ({it})")).unwrap_or_default();
-            format!("{client}: a client. {}", sentence(scene, request) + &flag)
+            format!(
+                "{client}: a client. {}",
+                phrases::request_sentence(request, Names::of(scene.view)) + &flag
+            )
         }
     };
     let is_apart = |node: &NodeId| !network::reaches(scene.view, client, *node);
@@ -202,21 +203,4 @@ fn client(scene: &Scene<'_>, client: ClientId) -> String {
         }
     }
     title
-}
-
-fn sentence(scene: &Scene<'_>, view: &RequestView) -> String {
-    let (request, key) = (view.started.request, &view.started.key);
-    let what = match &view.started.access {
-        Access::Get { .. } => format!("{request} reads {key}"),
-        Access::Put { value: None, .. } => format!("{request} deletes {key}"),
-        Access::Put { value: Some(value), .. } => {
-            format!("{request} writes {key} = {}", Quoted(value.as_str()))
-        }
-    };
-    match &view.ended {
-        None => format!("{what}. {}", WAITING),
-        Some((_, ended, _)) => {
-            format!("{what}. {}", phrases::ended_after(ended, None, Names::of(scene.view)))
-        }
-    }
 }

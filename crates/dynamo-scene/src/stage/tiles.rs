@@ -10,13 +10,13 @@ mod texts;
 pub(super) mod tile;
 
 use dynamo_analysis::pick::Pick;
+use dynamo_analysis::requests::trail::Trail;
 use dynamo_core::{ClientId, Endpoint};
 
 use self::tile::Tile;
 use super::parts::footer::Footer;
 use super::parts::quorum::Quorum;
 use super::parts::scene::Scene;
-use super::parts::trail::Trail;
 
 use crate::layout::area::Area;
 use crate::layout::detail::Detail;

@@ -31,7 +31,7 @@ fn every_kind_of_thing_that_is_drawn_has_a_badge() {
                 let drawing =
                     Drawing { eyes, focus: Some(&key), pick: Some(&pick), ..Drawing::of(&view) };
                 for item in drawing.items() {
-                    let badge = dynamo_explain::phrases::badges::badge_of(&item.class);
+                    let badge = dynamo_scene::badges::badge_of(&item.class);
                     assert!(badge.is_some(), "{} at {millis} ms: {}", item.id, item.class);
                 }
             }
@@ -41,7 +41,7 @@ fn every_kind_of_thing_that_is_drawn_has_a_badge() {
 
 #[test]
 fn every_badge_has_a_symbol_of_its_own_kind() {
-    use dynamo_explain::phrases::badges::{BADGES, badge_of};
+    use dynamo_scene::badges::{BADGES, badge_of};
     for badge in &BADGES {
         let symbol = dynamo_scene::stage::symbol(badge);
         let is_own = |item: &Item| badge_of(&item.class) == Some(badge);

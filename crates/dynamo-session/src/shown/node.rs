@@ -5,7 +5,7 @@ use dynamo_core::id::{Subject, TaskKind};
 use dynamo_core::{Endpoint, Fact, NodeId, Operation, RequestId, Timer};
 use dynamo_explain::phrases::length;
 use dynamo_explain::phrases::text::instant;
-use dynamo_scene::stage::{FLUSHES_BUFFER, SCANS_FOR_HINTS};
+use dynamo_explain::phrases::timers::{FLUSHES_BUFFER, SCANS_FOR_HINTS};
 use dynamo_sim::trace::EventId;
 use dynamo_sim::view::NodeView;
 use dynamo_sim::{Moment, Time, TraceEvent};

@@ -4,12 +4,13 @@ use std::rc::Rc;
 
 use dynamo_analysis::pick::Pick;
 use dynamo_analysis::quorums::Quorums;
+use dynamo_analysis::requests::trail::Trail;
 use dynamo_core::message::MessageName;
 use dynamo_core::{Key, NodeId, RequestId};
 use dynamo_explain::steps::StepKind;
 use dynamo_scene::layout::{Lens, Seats, Size};
 use dynamo_scene::shape::{Item, Touch};
-use dynamo_scene::stage::{Drawing, Geometry, LAYERS, Layer, POWER, REACH_SUFFIX, Trail};
+use dynamo_scene::stage::{Drawing, Geometry, LAYERS, Layer, POWER, REACH_SUFFIX};
 use dynamo_sim::trace::EventId;
 use dynamo_sim::{Moment, View};
 

@@ -1,9 +1,9 @@
 //! Which Merkle trees are shown: those of an anti-entropy exchange, or two replicas' as they are.
 
 use dynamo_analysis::condition::is_write_pending;
+use dynamo_analysis::inspect::search::Search;
 use dynamo_core::{Fact, Key, NodeId};
 use dynamo_explain::steps::Repair;
-use dynamo_scene::search::Search;
 use dynamo_sim::script::{MessageFault, OperationKind};
 use dynamo_sim::trace::EventId;
 use dynamo_sim::{Command, TraceEvent};

@@ -1,7 +1,7 @@
 //! What the user can do about a held message.
 
+use dynamo_analysis::messages::behind_held;
 use dynamo_core::{ClientId, Key, NodeId, RequestId};
-use dynamo_scene::stage::behind_held;
 use dynamo_sim::script::{MessageFault, OperationCommand, OperationKind};
 use dynamo_sim::trace::EventId;
 use dynamo_sim::view::Flight;

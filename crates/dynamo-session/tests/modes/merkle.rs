@@ -1,7 +1,9 @@
 //! Merkle: Add keys, Miss a write, Wipe its disk and Compare trees.
 
+use dynamo_analysis::inspect::search::Search;
 use dynamo_core::{Key, NodeId};
-use dynamo_scene::search::Search;
+use dynamo_explain::phrases::search::headline;
+use dynamo_scene::search;
 use dynamo_session::address;
 use dynamo_session::commands::merkle::MerkleStep::{
     self, AddKeys, Compare, MissWrite, OneToken, Periodic, Wipe,
@@ -28,7 +30,7 @@ fn shown(session: &Session, scope: Scope) -> (Search, String) {
     let sight = RingData::of(session, session.playhead());
     let search =
         scope.search(&sight, scope.exchange(&sight), sight.focus.as_ref().unwrap()).unwrap();
-    let headline = search.headline(&sight.view, sight.events);
+    let headline = headline(&search, &sight.view, sight.events);
     (search, headline)
 }
 
@@ -208,8 +210,13 @@ fn only_what_reaches_a_disk_is_shown_as_repaired() {
     ] {
         let (sight, (search, _)) =
             (RingData::of(&session, session.playhead()), shown(&session, Scope::Cluster));
-        let (_, text) =
-            search.described(sight.run.get().trace(), &sight.view, sight.events, (800.0, 500.0));
+        let (_, text) = search::described(
+            &search,
+            sight.run.get().trace(),
+            &sight.view,
+            sight.events,
+            (800.0, 500.0),
+        );
         assert!(text.starts_with(start) && !text.contains(absent), "{text}");
     }
 }
@@ -250,8 +257,13 @@ fn a_sibling_is_not_said_to_replace_a_concurrent_version() {
     let sight = RingData::of(&session, session.playhead());
     let (search, _) = shown(&session, Scope::Cluster);
 
-    let picture =
-        search.picture(sight.run.get().trace(), &sight.view, sight.events, (800.0, 500.0));
+    let picture = search::picture(
+        &search,
+        sight.run.get().trace(),
+        &sight.view,
+        sight.events,
+        (800.0, 500.0),
+    );
 
     let drawn = format!("{picture:?}");
     assert!(drawn.contains(" is superseded") && !drawn.contains(" replace"), "{drawn}");
@@ -267,7 +279,8 @@ fn a_low_picture_has_room_for_the_repaired_values() {
     for (width, lowest) in [(360.0, 212), (580.0, 176)] {
         for height in (lowest..400).step_by(4).map(f64::from) {
             let size = (width, height);
-            let picture = search.picture(sight.run.get().trace(), &sight.view, sight.events, size);
+            let picture =
+                search::picture(&search, sight.run.get().trace(), &sight.view, sight.events, size);
             assert_eq!(picture.height, height, "{size:?}");
             let values = picture.items.iter().filter_map(|item| item.shape.text());
             assert_eq!(values.filter(|text| text.starts_with("B: ")).count(), 2, "{size:?}");

@@ -1,8 +1,9 @@
 //! All keys, Gossip and the Merkle view have the times of One key, for what they draw.
 
+use dynamo_analysis::requests::trail::Trail;
 use dynamo_core::{Message, NodeId};
 use dynamo_lessons::Tab;
-use dynamo_scene::stage::{Layer, Trail};
+use dynamo_scene::stage::Layer;
 use dynamo_session::commands::merkle::MerkleStep;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::selection::Mode;

@@ -8,7 +8,7 @@ use dynamo_analysis::pick::Pick;
 use dynamo_core::id::Subject;
 use dynamo_core::message::MessageName;
 use dynamo_core::{Duration, Endpoint, Message, Shared, Store};
-use dynamo_explain::label::record_label;
+use dynamo_explain::steps::label::record_label;
 use dynamo_explain::steps::purpose;
 use dynamo_session::commands::message_faults::is_changeable;
 use dynamo_session::session::{Action, Playback, UserInput};

@@ -2,7 +2,7 @@
 
 use dynamo_analysis::account::Account;
 use dynamo_analysis::replicas::{Version, rows};
-use dynamo_analysis::request::latest_request;
+use dynamo_analysis::requests::latest_request;
 use dynamo_core::ring::{Replica, Role};
 use dynamo_core::{Change, Key, NodeId, RequestId};
 use dynamo_explain::phrases::setback_predicate;

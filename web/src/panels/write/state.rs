@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use dynamo_analysis::request::latest_request;
+use dynamo_analysis::requests::latest_request;
 use dynamo_core::{ClientId, Key};
 use dynamo_session::commands::forms::{OperationErrors, OperationForm, Verb};
 use dynamo_session::selection::Mode;

@@ -1,12 +1,12 @@
 //! Held messages. Each rests on its way, between the buttons that release it and overtake it.
 //! Among several, only the selected one has buttons, and each of the others is one label.
 
+use dynamo_analysis::messages::behind_held;
 use dynamo_analysis::pick::Pick;
-use dynamo_core::{Endpoint, NodeId, Store};
 use dynamo_explain::phrases::label;
+use dynamo_sim::hold;
 use dynamo_sim::trace::EventId;
 use dynamo_sim::view::Flight;
-use dynamo_sim::{View, hold};
 
 use super::{chips, place, size_of};
 use crate::layout::area::Area;
@@ -27,13 +27,6 @@ const PITCH: f64 = 27.0;
 const DOT: f64 = 11.0;
 /// The longest name of a node on a button.
 const NAME: f64 = 70.0;
-
-/// The running replica that a held write is meant for.
-pub fn behind_held(view: &View, flight: &Flight) -> Option<NodeId> {
-    let Endpoint::Node(node) = flight.name.to else { return None };
-    let is_replica = flight.message.as_write()?.slot.store == Store::Main;
-    (is_replica && view.nodes.get(&node)?.is_up()).then_some(node)
-}
 
 /// Places the held messages. One that has no room for its buttons can still be selected, and its
 /// card has them.

@@ -2,6 +2,7 @@
 //! the version that it carried, and an arrow in its direction.
 
 use dynamo_analysis::pick::Pick;
+use dynamo_analysis::requests::trail::{Hop, Trail};
 use dynamo_core::{Endpoint, Message};
 use dynamo_explain::phrases::messages;
 use dynamo_explain::phrases::messages::lost_message;
@@ -13,7 +14,6 @@ use crate::shape::{Item, Point, Shape};
 use crate::stage::parts::room::Room;
 use crate::stage::parts::scene::Scene;
 use crate::stage::parts::text::{SMALLEST, centred, text_width};
-use crate::stage::parts::trail::{Hop, Trail};
 use crate::stage::ring::partition::barrier;
 
 /// With more lines than this, none is named.

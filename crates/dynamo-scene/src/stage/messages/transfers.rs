@@ -1,7 +1,6 @@
 //! The transfer of the focused key to a new owner (4.9). All keys shows what else moves.
 
-use std::fmt::Display;
-
+use dynamo_explain::phrases::members::transfer_caption;
 use dynamo_explain::phrases::shortened;
 
 use crate::shape::{Item, Shape};
@@ -21,9 +20,4 @@ pub(in crate::stage) fn paint(scene: &Scene<'_>, items: &mut Vec<Item>) {
             items.push(Item::new(format!("transfer.{from}.{to}"), "transfer", shape).titled(title));
         }
     }
-}
-
-/// A transfer of ranges in progress.
-pub fn transfer_caption(from: impl Display, ranges: impl Display, to: impl Display) -> String {
-    format!("{from} transfers {ranges} to {to}")
 }

@@ -5,23 +5,13 @@ mod row;
 
 use std::fmt::Display;
 
-use dynamo_analysis::account::{Account, End};
+use dynamo_analysis::requests::standing::{self, Progress, Reason, Standing};
+use dynamo_analysis::requests::trail::Trail;
 use dynamo_core::effect::Refusal;
-use dynamo_core::{Endpoint, NodeId, RequestId, Strictness};
+use dynamo_core::{Endpoint, RequestId, Strictness};
 use dynamo_explain::phrases::listed;
 use dynamo_sim::View;
-use dynamo_sim::trace::{Access, Ended};
-use dynamo_sim::view::RequestView;
-
-use super::trail::Trail;
-
-/// Whether a request has its quorum.
-#[derive(Clone, Copy, PartialEq)]
-enum Progress {
-    Waiting,
-    Met,
-    Failed,
-}
+use dynamo_sim::trace::Access;
 
 /// The state of one request at its coordinator.
 pub(in crate::stage) struct Quorum {
@@ -46,9 +36,9 @@ impl Quorum {
         let started = &request.started;
         let node = request.coordinator.or(started.via);
         let at = node.map_or(started.request.client.into(), Endpoint::Node);
-        let (state, voters, reason) = match &trail.account {
-            Some(account) => standing(view, account, at)?,
-            None => result(request)?,
+        let Standing { progress, voters, reason } = match &trail.account {
+            Some(account) => standing::at_coordinator(view, account, at)?,
+            None => standing::at_client(request)?,
         };
         Some(Quorum {
             request: started.request,
@@ -58,8 +48,8 @@ impl Quorum {
             is_strict: started.strictness == Strictness::Strict
                 && view.settings.strictness == Strictness::Sloppy,
             voters: voters.into_iter().map(|it| view.name(it)).collect(),
-            state,
-            reason,
+            state: progress,
+            reason: reason.map(reason_label),
         })
     }
 
@@ -80,40 +70,18 @@ impl Quorum {
     }
 }
 
-/// The state of the bar, the nodes that count, and the text that replaces them.
-type Standing = (Progress, Vec<NodeId>, Option<String>);
-
-/// What a coordinator has counted and decided, even if its client never learns it.
-fn standing(view: &View, account: &Account, at: Endpoint) -> Option<Standing> {
-    let attempt = account.latest().filter(|attempt| attempt.coordinator == at)?;
-    let (started, needed) = (&account.started, usize::from(account.started.needed));
-    let mut voters: Vec<NodeId> = account.quorum(attempt).iter().map(|it| it.node).collect();
-    // Only a quorum on several rings has more slots than R or W.
-    voters.truncate(if attempt.rings() > 1 { usize::MAX } else { needed });
-    let rings = account.rings(attempt).filter(|rings| rings.iter().any(|ring| ring.is_met));
-    let short = rings.into_iter().flatten().find(|ring| !ring.is_met).map(|ring| {
-        format!("{} ring: {}", if ring.is_new { "new" } else { "old" }, ring.counted.len())
-    });
-    let required = started.strictness.primaries(started.needed);
-    let lacks_primaries = (voters.len() == needed || attempt.responders().len() >= needed)
-        && matches!(started.strictness, Strictness::Primaries(_))
-        && voters.len() < required.into();
-    let primaries = lacks_primaries.then(|| primaries_label(voters.len(), required));
-    let has_timer = |node: NodeId| {
-        let deadline = dynamo_core::Timer::Deadline(started.request);
-        view.nodes.get(&node).is_some_and(|it| it.timers.contains_key(&deadline))
-    };
-    let is_waiting =
-        account.ended.is_none() || matches!(at, Endpoint::Node(node) if has_timer(node));
-    let (state, reason) = match attempt.end.map(|(_, end)| end) {
-        None | Some(End::Crashed) if is_waiting => (Progress::Waiting, None),
-        None | Some(End::Crashed) => (Progress::Failed, Some("timed out".into())),
-        Some(End::Met) => (Progress::Met, (voters.len() < needed).then(|| "reached".into())),
-        Some(End::NotFound) => (Progress::Met, Some("not found".into())),
-        Some(End::Missed) => (Progress::Failed, short.or(primaries)),
-        Some(End::Rejected(why)) => (Progress::Failed, Some(rejection(why))),
-    };
-    Some((state, voters, reason))
+fn reason_label(reason: Reason) -> String {
+    match reason {
+        Reason::Waiting => "waiting".into(),
+        Reason::Reached => "reached".into(),
+        Reason::NotFound => "not found".into(),
+        Reason::TimedOut => "timed out".into(),
+        Reason::ShortRing { is_new, counted } => {
+            format!("{} ring: {counted}", if is_new { "new" } else { "old" })
+        }
+        Reason::TooFewPrimaries { counted, required } => primaries_label(counted, required),
+        Reason::Rejected(why) => rejection(why),
+    }
 }
 
 fn rejection(why: Refusal) -> String {
@@ -123,22 +91,6 @@ fn rejection(why: Refusal) -> String {
         Refusal::TooFewAnswers { .. } | Refusal::NoAnswer => "timed out".into(),
         Refusal::BadContext(_) | Refusal::NoRoom => "rejected".into(),
     }
-}
-
-/// Without a trace, only the client's result is known.
-fn result(request: &RequestView) -> Option<Standing> {
-    let (state, reason) = match request.ended.as_ref().map(|(_, ended, _)| ended) {
-        None | Some(Ended::Unknown(_) | Ended::Failed(Refusal::NoAnswer))
-            if request.replicas.is_empty() =>
-        {
-            return None;
-        }
-        None => (Progress::Waiting, "waiting".into()),
-        Some(Ended::Stored | Ended::Found { .. }) => (Progress::Met, "reached".into()),
-        Some(Ended::Failed(why)) => (Progress::Failed, rejection(*why)),
-        Some(Ended::Unknown(_)) => (Progress::Failed, "timed out".into()),
-    };
-    Some((state, Vec::new(), Some(reason)))
 }
 
 fn primaries_label(count: impl Display, needed: impl Display) -> String {

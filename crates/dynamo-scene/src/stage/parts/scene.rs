@@ -2,6 +2,7 @@
 
 use std::cell::{OnceCell, RefCell};
 
+use dynamo_analysis::belief::Difference;
 use dynamo_analysis::gossip::{Phase, Spread};
 use dynamo_analysis::letters::{Letters, is_own_label};
 use dynamo_analysis::overview::Overview;
@@ -20,7 +21,6 @@ use dynamo_explain::phrases::{Names, listed};
 use dynamo_sim::trace::Access;
 use dynamo_sim::{Time, View};
 
-use super::belief::Difference;
 use super::chip::{Chip, Source, Texts};
 use super::preference::Walk;
 use crate::layout::plan::Plan;

@@ -1,8 +1,7 @@
 //! A sample of each kind of thing that is drawn, for the legend.
 
-use dynamo_explain::phrases::badges::Badge;
-
 use super::text::centred;
+use crate::badges::Badge;
 use crate::layout::arc;
 use crate::layout::area::Area;
 use crate::mark::{cross, question, tick};

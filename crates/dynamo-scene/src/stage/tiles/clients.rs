@@ -2,6 +2,7 @@
 
 use dynamo_analysis::network;
 use dynamo_analysis::pick::Pick;
+use dynamo_analysis::requests::trail::Trail;
 use dynamo_core::ClientId;
 use dynamo_explain::phrases;
 use dynamo_explain::phrases::{Tone, shortened};
@@ -10,8 +11,8 @@ use dynamo_sim::view::RequestView;
 
 use super::content::{Content, Group, Note, Style};
 use crate::stage::messages::crowd::is_crowd;
-use crate::stage::parts::scene::{Scene, side_label};
-use crate::stage::parts::trail::Trail;
+use crate::stage::parts::scene::Scene;
+use crate::stage::parts::scene::side_label;
 
 pub(in crate::stage) fn content(scene: &Scene<'_>, trail: &Trail, client: ClientId) -> Content {
     let mut tile =

@@ -1,6 +1,7 @@
 //! The context of `put(key, context, value)` (4.1), as the letters of the versions that it covers.
 //! A client holds one for the focused key, and its put carries it.
 
+use dynamo_analysis::requests::trail::Trail;
 use dynamo_core::{ClientId, RequestId, Versioning};
 use dynamo_sim::script::ContextChoice;
 use dynamo_sim::trace::Access;
@@ -10,7 +11,6 @@ use crate::stage::messages::crowd::is_crowd;
 use crate::stage::parts::chip::Chip;
 use crate::stage::parts::footer::Footer;
 use crate::stage::parts::scene::Scene;
-use crate::stage::parts::trail::Trail;
 
 /// The letters of a context, if the picture shows contexts.
 fn chips(scene: &Scene<'_>, puts: impl Iterator<Item = RequestId>) -> Option<Vec<Chip>> {

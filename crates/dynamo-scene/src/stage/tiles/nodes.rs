@@ -3,12 +3,15 @@
 
 use std::fmt::Display;
 
+use dynamo_analysis::belief::Difference;
 use dynamo_analysis::condition::copies;
 use dynamo_analysis::pick::Pick;
 use dynamo_analysis::replicas;
+use dynamo_analysis::requests::trail::{Hop, Trail};
 use dynamo_core::collections::{Map, Set, map};
 use dynamo_core::storage::EngineKind;
-use dynamo_core::{Endpoint, Key, Message, NodeId, Slot, Store, Versioning};
+use dynamo_core::{Change, Endpoint, Key, Message, NodeId, Slot, Store, Versioning};
+use dynamo_explain::phrases::beliefs::said;
 use dynamo_explain::phrases::clocks::clock_text;
 use dynamo_explain::phrases::machines::SignKind;
 use dynamo_explain::phrases::replicas::NOT_REPLICA;
@@ -20,10 +23,8 @@ use super::conditions::missing_sibling;
 use super::content::{Content, Group, Note, State, Style};
 use crate::layout::plan::Form;
 use crate::palette::node_class;
-use crate::stage::parts::belief::said;
 use crate::stage::parts::preference::Choice;
 use crate::stage::parts::scene::Scene;
-use crate::stage::parts::trail::{Hop, Trail};
 use crate::stage::ring;
 use crate::stage::ring::walk::SKIPPED_ZONE;
 
@@ -248,7 +249,7 @@ fn groups(scene: &Scene<'_>, node: NodeId, state: &NodeView, key: &Key) -> Vec<G
 fn conditions(scene: &Scene<'_>, node: NodeId, state: &NodeView) -> Vec<Note> {
     let mut notes = Vec::new();
     for difference in scene.differences.iter().filter(|it| it.node() == Some(node)) {
-        if let (Some(truth), Some(eyes)) = (difference.truth(), scene.eyes) {
+        if let (Some(truth), Some(eyes)) = (truth(difference), scene.eyes) {
             let letters = |puts: &[_]| scene.spelled(&scene.letters.numbers(puts.iter().copied()));
             let title = said(difference, eyes, &letters, Names::of(scene.view));
             notes.push(
@@ -306,4 +307,16 @@ fn clock(scene: &Scene<'_>, state: &NodeView) -> Option<Note> {
 
 fn for_owner(owner: impl Display) -> String {
     format!("for {owner}")
+}
+
+/// How things stand, in two words for the picture.
+fn truth(difference: &Difference) -> Option<&'static str> {
+    match difference {
+        Difference::TakenForDead(_) => Some("actually up"),
+        Difference::TakenForAlive(_) => Some("actually down"),
+        Difference::NotHeard(Change::Join(_) | Change::Replace { .. }) => Some("joining"),
+        Difference::NotHeard(_) => Some("leaving"),
+        Difference::Behind(_) => Some("outdated"),
+        Difference::Lacks(_) | Difference::Cut => None,
+    }
 }

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use dynamo_analysis::replicas::rows;
-use dynamo_analysis::request::latest_request;
+use dynamo_analysis::requests::latest_request;
 use dynamo_core::{ClientId, Endpoint, Fact, Key, NodeId};
 use dynamo_explain::phrases::Names;
 use dynamo_scene::layout::Size;

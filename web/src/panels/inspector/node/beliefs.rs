@@ -1,10 +1,11 @@
 //! What a node believes about the others, why, and where it is wrong.
 
+use dynamo_analysis::belief::{Difference, differences};
 use dynamo_core::membership::Stage;
 use dynamo_core::{NodeId, Timer};
+use dynamo_explain::phrases::beliefs::said;
+use dynamo_explain::phrases::members::transfer_caption;
 use dynamo_explain::phrases::{Tone, members};
-use dynamo_scene::stage::belief::{Difference, differences, said};
-use dynamo_scene::stage::transfer_caption;
 use dynamo_session::commands::forms;
 use dynamo_session::session::{Action, Select};
 use dynamo_session::shown::Shown;

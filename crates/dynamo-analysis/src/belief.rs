@@ -4,12 +4,12 @@
 //!
 //! What the node believes is a view like any other, so it is drawn like any other.
 
-use dynamo_analysis::condition::Copies;
 use dynamo_core::collections::Map;
 use dynamo_core::{Change, Endpoint, Key, NodeId, RequestId};
-use dynamo_explain::phrases::{Names, members};
 use dynamo_sim::View;
 use dynamo_sim::view::NodeView;
+
+use crate::condition::Copies;
 
 /// In what the belief of a node differs from how things stand.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -34,18 +34,6 @@ impl Difference {
         match self {
             Difference::TakenForDead(node) | Difference::TakenForAlive(node) => Some(*node),
             Difference::NotHeard(change) | Difference::Behind(change) => change.node(),
-            Difference::Lacks(_) | Difference::Cut => None,
-        }
-    }
-
-    /// How things stand, in two words for the picture.
-    pub(in crate::stage) fn truth(&self) -> Option<&'static str> {
-        match self {
-            Difference::TakenForDead(_) => Some("actually up"),
-            Difference::TakenForAlive(_) => Some("actually down"),
-            Difference::NotHeard(Change::Join(_) | Change::Replace { .. }) => Some("joining"),
-            Difference::NotHeard(_) => Some("leaving"),
-            Difference::Behind(_) => Some("outdated"),
             Difference::Lacks(_) | Difference::Cut => None,
         }
     }
@@ -89,7 +77,7 @@ pub fn differences(view: &View, eyes: NodeId, focus: Option<&Key>) -> Vec<Differ
 }
 
 /// The world as a node believes it to be.
-pub(crate) fn believed(view: &View, eyes: NodeId) -> View {
+pub fn believed(view: &View, eyes: NodeId) -> View {
     let Some(own) = view.nodes.get(&eyes) else { return view.clone() };
     let known = view.membership(eyes).clone();
     let alive = own.process.or_else(|| view.nodes.values().find_map(|node| node.process));
@@ -111,34 +99,6 @@ pub(crate) fn believed(view: &View, eyes: NodeId) -> View {
         *client = Default::default();
     }
     believed
-}
-
-/// A difference in a sentence; `letters` spells versions.
-pub fn said(
-    difference: &Difference,
-    eyes: NodeId,
-    letters: &dyn Fn(&[RequestId]) -> String,
-    names: Names<'_>,
-) -> String {
-    let eyes = names.node(eyes);
-    match difference {
-        Difference::TakenForDead(node) => {
-            format!("{eyes} suspects {}, which is actually up.", names.node(*node))
-        }
-        Difference::TakenForAlive(node) => {
-            format!("{eyes} has not detected that {} is down.", names.node(*node))
-        }
-        Difference::NotHeard(it) => {
-            format!("{eyes} has not learned of {}.", members::change(it, names))
-        }
-        Difference::Behind(it) => {
-            format!("{eyes} has an outdated status for {}.", members::change(it, names))
-        }
-        Difference::Lacks(puts) => format!("{eyes} has not received {}.", letters(puts)),
-        Difference::Cut => {
-            "The network is partitioned, which a node cannot observe directly.".into()
-        }
-    }
 }
 
 #[cfg(test)]

@@ -1,4 +1,7 @@
-//! Finds the request that a picture or a caption is about.
+//! The request that a picture or a caption is about, and how far it has come.
+
+pub mod standing;
+pub mod trail;
 
 use dynamo_core::Key;
 use dynamo_sim::View;

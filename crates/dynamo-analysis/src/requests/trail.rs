@@ -3,15 +3,16 @@
 //! It stays in the picture until the next thing happens: another request, a fault, a change of the
 //! network or the membership, or a repair of the key, which leaves its own messages.
 
-use dynamo_analysis::account::Account;
-use dynamo_analysis::overview::chronicle::{is_transfer, transfer_behind};
-use dynamo_analysis::pick::Pick;
 use dynamo_core::id::Subject;
 use dynamo_core::message::MessageName;
 use dynamo_core::{Endpoint, Fact, Key, Message, NodeId, Outcome, RequestId, Shared};
 use dynamo_sim::trace::{DiskFault, EventId, Loss, Trace};
 use dynamo_sim::view::RequestView;
 use dynamo_sim::{Command, TraceEvent, View};
+
+use crate::account::Account;
+use crate::overview::chronicle::{is_transfer, transfer_behind};
+use crate::pick::Pick;
 
 /// How many records before the deletion of a hint are searched for its delivery.
 const MOST_READ: usize = 400;
@@ -26,25 +27,31 @@ pub struct Trail {
     /// How many records it includes.
     events: usize,
     /// The request, for as long as it is shown.
-    pub(in crate::stage) request: Option<RequestId>,
-    pub(in crate::stage) hops: Vec<Hop>,
+    pub request: Option<RequestId>,
+    /// The messages that have arrived or were lost.
+    pub hops: Vec<Hop>,
     /// What happened to the request.
-    pub(in crate::stage) account: Option<Account>,
+    pub account: Option<Account>,
     /// The nodes that responded to its last coordinator in time, and whether each counted.
-    pub(in crate::stage) responses: Vec<(NodeId, bool)>,
+    pub responses: Vec<(NodeId, bool)>,
     /// The nodes whose disks were wiped since it began.
-    pub(in crate::stage) wiped: Vec<NodeId>,
+    pub wiped: Vec<NodeId>,
     /// Whether something later has taken the place of the request.
-    pub(in crate::stage) is_cleared: bool,
+    pub is_cleared: bool,
     in_flight: Vec<Hop>,
     has_ended: bool,
 }
 
+/// A message of a trail.
 #[derive(Clone, Debug)]
-pub(in crate::stage) struct Hop {
+pub struct Hop {
+    /// The record that sends it.
     pub id: EventId,
+    /// Its kind, subject and ends.
     pub name: MessageName,
+    /// Its content.
     pub message: Shared<Message>,
+    /// Why it did not arrive.
     pub loss: Option<Loss>,
 }
 
@@ -103,7 +110,7 @@ impl Trail {
     }
 
     /// What a view alone tells: the lost messages. Who has responded is known only from a `full` one.
-    pub(in crate::stage) fn of_view(
+    pub fn of_view(
         view: &View,
         focus: Option<&Key>,
         pick: Option<&Pick>,
@@ -125,7 +132,7 @@ impl Trail {
     }
 
     /// Whether a repair that can arrive is in flight, and so has already taken the request's place.
-    pub(in crate::stage) fn is_overtaken(&self, view: &View) -> bool {
+    pub fn is_overtaken(&self, view: &View) -> bool {
         let can_arrive = |Hop { name, .. }: &Hop| {
             matches!((&name.subject, name.to), (Subject::Task(_), Endpoint::Node(to))
                 if view.nodes.get(&to).is_some_and(|it| it.is_up()))
@@ -136,7 +143,7 @@ impl Trail {
     }
 
     /// What remains of an overtaken trail: the lines of repairs, which a caption may name.
-    pub(in crate::stage) fn repairs(&self) -> Self {
+    pub fn repairs(&self) -> Self {
         let hops = self.hops.iter().filter(|hop| matches!(hop.name.subject, Subject::Task(_)));
         Trail { hops: hops.cloned().collect(), ..Trail::default() }
     }

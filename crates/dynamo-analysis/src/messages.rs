@@ -1,7 +1,9 @@
-//! The primary that a message is meant for.
+//! The node that a message is meant for.
 
 use dynamo_core::id::{Subject, TaskKind};
-use dynamo_core::{Message, NodeId, Store};
+use dynamo_core::{Endpoint, Message, NodeId, Store};
+use dynamo_sim::View;
+use dynamo_sim::view::Flight;
 
 /// Whom a message's content belongs to, if it is a hint: on its way to the fallback that keeps it,
 /// or home to its owner.
@@ -22,4 +24,11 @@ pub fn hint_owner(message: &Message) -> Option<NodeId> {
         },
         (Store::Main, Subject::Request(_) | Subject::Poll(_)) => None,
     }
+}
+
+/// The running replica that a held write is meant for.
+pub fn behind_held(view: &View, flight: &Flight) -> Option<NodeId> {
+    let Endpoint::Node(node) = flight.name.to else { return None };
+    let is_replica = flight.message.as_write()?.slot.store == Store::Main;
+    (is_replica && view.nodes.get(&node)?.is_up()).then_some(node)
 }
