@@ -16,6 +16,8 @@ pub mod copies;
 mod faults;
 pub mod members;
 mod remedies;
+pub mod settling;
+pub mod survey;
 mod tombstones;
 
 pub use change::{Stall, unfinished};

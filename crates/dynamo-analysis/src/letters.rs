@@ -1,5 +1,5 @@
-//! What a version of a key is called: A for the first put that a disk
-//! stored, then B, C, ...
+//! What a version of a key is called: A for the first put that a disk stored, then
+//! B, C, ...
 
 use dynamo_core::collections::{Map, Set, map};
 
@@ -139,7 +139,6 @@ impl Letters {
 
 #[cfg(test)]
 mod tests {
-
     use super::*;
 
     #[test]

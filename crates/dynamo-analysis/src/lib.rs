@@ -19,5 +19,6 @@ pub mod quorums;
 pub mod replicas;
 pub mod replies;
 pub mod requests;
+pub mod timeouts;
 pub mod wait;
 pub mod writes;

@@ -1,5 +1,7 @@
 //! The zones and clients of a cluster. [`dynamo_sim::reach`] says who can reach whom.
 
+pub mod partitions;
+
 use dynamo_core::{Change, ClientId, Endpoint, NodeId, Zone};
 use dynamo_sim::{View, reach};
 

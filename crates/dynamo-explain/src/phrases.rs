@@ -8,6 +8,7 @@ pub mod conflicts;
 mod ends;
 mod fault_words;
 mod faults;
+pub mod flags;
 pub mod machines;
 pub mod members;
 pub mod messages;

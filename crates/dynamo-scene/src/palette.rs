@@ -1,6 +1,7 @@
-//! The CSS classes that give nodes, versions and risks their colours.
+//! The CSS classes that give nodes, versions, risks and flags their colours.
 
 use dynamo_analysis::overview::Risk;
+use dynamo_check::audit::Anomaly;
 use dynamo_core::NodeId;
 
 /// Colours repeat after twelve nodes; labels tell the rest apart.
@@ -30,6 +31,14 @@ pub fn risk_class(risk: Risk) -> &'static str {
         Risk::One => "risk-one",
         Risk::Reduced => "risk-some",
         Risk::Full => "risk-all",
+    }
+}
+
+/// The class of a flag's colour. Damaged data is worse than a read that repair will correct.
+pub fn severity_class(anomaly: Anomaly) -> &'static str {
+    match anomaly {
+        Anomaly::LostWrite | Anomaly::Resurrected(_) => "is-bad",
+        _ => "is-warn",
     }
 }
 

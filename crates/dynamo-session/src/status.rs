@@ -9,18 +9,17 @@ mod leftovers;
 mod membership;
 pub(crate) mod recovery;
 mod stale;
-mod survey;
 
+use dynamo_analysis::condition::survey::Survey;
 use dynamo_core::{ClientId, Key, NodeId};
 use dynamo_explain::phrases::listed;
+use dynamo_sim::reach::is_running;
 use dynamo_sim::{Command, View};
 use itertools::Itertools;
 
-use crate::trace::cluster::is_running;
 use crate::trace::shared::SharedRun;
 use crate::words::quoted;
 pub use dynamo_analysis::condition::has_departed;
-use survey::Survey;
 
 /// More nodes than this are counted instead of named.
 const MOST_NAMED: usize = 3;
@@ -104,7 +103,7 @@ impl Damage {
     /// Surveys all disks. Versions of the `focus` are named by their letters, and `client` is the
     /// one that would get a stale key.
     pub fn of(run: &SharedRun, view: &View, focus: Option<&Key>, client: ClientId) -> Damage {
-        let survey = Survey::of(run, view);
+        let survey = Survey::of(&run.index().chronicle, view);
         let mut problems = stale::handoffs(view, &survey);
         problems.extend(stale::replicas(run, view, &survey, focus, client));
         problems.extend(leftovers::all(run, view, &survey, focus, client));

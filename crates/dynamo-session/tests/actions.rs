@@ -3,13 +3,13 @@
 
 use std::rc::Rc;
 
+use dynamo_analysis::condition::settling;
 use dynamo_analysis::replicas::{ReplicaStatus, rows};
 use dynamo_core::NodeId;
 use dynamo_analysis::requests::latest_request;
 use dynamo_lessons::Tab;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::session::{Action, Clock, Playback, Select, Session};
-use dynamo_session::trace::cluster;
 use dynamo_sim::reach;
 use dynamo_sim::trace::Ended;
 use dynamo_testkit::basket;
@@ -113,7 +113,7 @@ fn a_blocked_change_names_the_node_and_completes_after_its_restart() {
     assert_eq!(reach::unreachable(&view(&blocked)), [NodeId(4)]);
     assert!(error(&blocked.reduce(command("set w=4"))).contains("at most 3"));
     let complete = animated(&blocked, command("restart n4"));
-    assert!(!cluster::is_changing(&view(&complete)));
+    assert!(!settling::is_changing(&view(&complete)));
     assert_eq!(view(&complete.reduce(command("set w=4"))).settings.quorum.w(), 4);
 }
 

@@ -9,11 +9,12 @@ use dynamo_core::effect::Refusal;
 use dynamo_core::{ClientId, NodeId, RequestId};
 use dynamo_explain::claims::Words;
 use dynamo_explain::phrases::conflicts::unseen;
+use dynamo_explain::phrases::flags::anomaly_title;
 use dynamo_explain::phrases::text::instant;
 use dynamo_explain::phrases::{Tone, WAITING, ended_after, tone};
 use dynamo_explain::steps::explanation::delay;
+use dynamo_scene::palette;
 use dynamo_session::shown::Shown;
-use dynamo_session::trace::flags;
 use dynamo_sim::english;
 use dynamo_sim::trace::{Access, Ended, EventId};
 use dynamo_sim::view::RequestView;
@@ -145,7 +146,7 @@ pub(crate) fn card(
     let is_earlier = last.ended.as_ref().is_some_and(|(_, _, event)| command > Some(event));
     // A write that a later command has lost is news.
     let age = (is_earlier && lost.is_empty()).then_some("is-earlier");
-    let class = classes!("answer", worst.map(|it| flags::severity(it.anomaly)), age);
+    let class = classes!("answer", worst.map(|it| palette::severity_class(it.anomaly)), age);
     // Once the picture has moved on, the result has to say what it belongs to.
     let has_moved_on = last.ended.as_ref().is_some_and(|(at, _, event)| {
         let mut others =
@@ -246,7 +247,7 @@ fn answer(
         let got = if siblings.is_empty() { "nothing ".into() } else { got };
         return html! {
             <>
-                <p class="flag-title">{ other_key }{ flags::title(flag.anomaly) }</p>
+                <p class="flag-title">{ other_key }{ anomaly_title(flag.anomaly) }</p>
                 <p>{ format!("{} got ", request.client) }{ got }{ missed(shown, flag) }{ " " }{ why }{ edit }</p>
             </>
         };

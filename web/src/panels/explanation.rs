@@ -10,12 +10,12 @@ use std::rc::Rc;
 use dynamo_analysis::causality::Question;
 use dynamo_analysis::pick::Pick;
 use dynamo_core::RequestId;
+use dynamo_explain::phrases::flags::anomaly_title;
 use dynamo_explain::walkthrough::Walkthrough;
 use dynamo_session::selection::why::{self, Answer, Asked, WhySubject};
 use dynamo_session::session::Explain;
 use dynamo_session::shown::Shown;
 use dynamo_session::shown::phrase::verb;
-use dynamo_session::trace::flags;
 use dynamo_sim::english;
 use dynamo_sim::trace::EventId;
 use gloo_timers::callback::Timeout;
@@ -75,7 +75,7 @@ fn subject(answer: &Answer) -> String {
             format!("{name} of {} by {}", text(started.key.as_str()), started.request.client)
         }
         Answer::Story(story) => {
-            story.flag.as_ref().map(|flag| flags::title(flag.anomaly)).unwrap_or_default().into()
+            story.flag.as_ref().map(|flag| anomaly_title(flag.anomaly)).unwrap_or_default().into()
         }
     }
 }

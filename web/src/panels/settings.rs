@@ -5,10 +5,10 @@ mod row;
 
 use std::rc::Rc;
 
+use dynamo_analysis::timeouts::{Misfit, misfit};
 use dynamo_session::commands::settings::{Values, help, is_live, matches};
 use dynamo_session::session::{Action, Navigate, Replaying, UserInput};
 use dynamo_session::shown::Shown;
-use dynamo_session::trace::timeouts::{Misfit, misfit};
 use dynamo_sim::script::{
     Line, SETTINGS, SettingGroup, SettingSpec, standard_term, unused_settings,
 };

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use dynamo_check::audit::health::{Band, BandKind};
 use dynamo_check::audit::{Anomaly, Flag};
 use dynamo_explain::phrases::text::instant;
+use dynamo_scene::palette;
 use dynamo_session::trace::flags;
 use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::{Moment, Time, english};
@@ -126,7 +127,7 @@ fn flag(run: &SharedRun, group: &[Flag], x: f64) -> Html {
         );
     }
     html! {
-        <svg class={classes!("time-flag", flags::severity(flag.anomaly))} role="img"
+        <svg class={classes!("time-flag", palette::severity_class(flag.anomaly))} role="img"
             aria-label={label.clone()} x={px(x)} y="-27" width="1" height="16">
             <title>{ label }</title>
             <path d={WARNING} fill-rule="evenodd" />

@@ -4,9 +4,9 @@ use dynamo_check::audit::Anomaly;
 use dynamo_core::Key;
 use dynamo_explain::phrases::Names;
 use dynamo_explain::steps::StepKind;
+use dynamo_scene::palette;
 use dynamo_scene::palette::hue;
 use dynamo_scene::stage::{fitted, text_width};
-use dynamo_session::trace::flags;
 use dynamo_session::trace::shared::SharedRun;
 use yew::prelude::*;
 
@@ -54,7 +54,7 @@ pub(crate) fn of(shared: &SharedRun, focus: Option<&Key>) -> Vec<Label> {
                 _ if flag.is_stale => "⚠ stale get".into(),
                 _ => format!("⚠ {name}"),
             };
-            label.class = flags::severity(flag.anomaly);
+            label.class = palette::severity_class(flag.anomaly);
         }
         label
     });

@@ -9,6 +9,7 @@ use dynamo_core::merkle::FAN_OUT;
 use dynamo_core::message::MessageKind;
 use dynamo_core::ring::Partition;
 use dynamo_core::{ClientId, Config, Key, NodeId, RequestId, Strategy, Strictness, Value};
+use dynamo_sim::reach::{are_connected, is_running};
 use dynamo_sim::script::{
     ContextChoice, MessageFault, MessageRef, OperationCommand, OperationKind, Setting,
 };
@@ -18,7 +19,6 @@ use itertools::Itertools;
 use crate::commands::conflict::conflicting_values;
 use crate::commands::offers;
 use crate::commands::presets::Preset;
-use crate::trace::cluster::{are_connected, is_running};
 use crate::trace::shared::SharedRun;
 use crate::words::quoted;
 

@@ -4,6 +4,7 @@
 
 use dynamo_core::{BadChange, Change, Key, NodeId, Strategy, Zone};
 use dynamo_sim::machine::MachineFault;
+use dynamo_sim::reach::unreachable;
 use dynamo_sim::script::Setting;
 use dynamo_sim::trace::Refused;
 use dynamo_sim::{Command, Setup, View, transcript};
@@ -11,7 +12,7 @@ use dynamo_sim::{Command, Setup, View, transcript};
 use crate::commands::forms::sentence;
 use crate::commands::presets::partition::NEEDS_TWO_NODES;
 use crate::commands::presets::{Preset, conflict};
-use crate::trace::cluster::{check_quorum, unreachable};
+use crate::trace::cluster::check_quorum;
 use crate::trace::shared::SharedRun;
 
 /// How many times slower "Slow a replica" makes a node.

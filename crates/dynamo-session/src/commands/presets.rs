@@ -6,13 +6,13 @@ use dynamo_analysis::network::reaches;
 use dynamo_core::{
     Change, ClientId, Key, Member, NodeId, RequestId, Strategy, Strictness, Value, Versioning,
 };
+use dynamo_sim::reach::{are_connected, is_running, unreachable};
 use dynamo_sim::script::{
     ContextChoice, MAX_CLIENTS, MAX_NODES, OperationCommand, OperationKind, Setting,
 };
 use dynamo_sim::{Command, View};
 
 use crate::commands::conflict::conflicting_values;
-use crate::trace::cluster::{are_connected, is_running, unreachable};
 
 const NO_REPLICA_UP: &str = "All primary replicas of this key are down. Restart one first.";
 

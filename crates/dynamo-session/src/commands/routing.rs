@@ -4,12 +4,11 @@ use dynamo_analysis::network::clients;
 use dynamo_analysis::replicas::merged;
 use dynamo_core::{ClientId, Endpoint, NodeId};
 use dynamo_scene::layout::Layout;
-use dynamo_sim::reach::{are_all_open, are_partitioned};
+use dynamo_sim::reach::{are_all_open, are_partitioned, is_running};
 use dynamo_sim::script::{Cut, OperationCommand, OperationKind};
 use dynamo_sim::{Command, View};
 
 use crate::commands::proposal;
-use crate::trace::cluster::is_running;
 
 /// For a put that conflicts, a primary that coordinated none of the writes that its client has not
 /// seen. Two concurrent writes through one coordinator need dots, while others have plain clocks.

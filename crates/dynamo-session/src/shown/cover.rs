@@ -1,5 +1,6 @@
 //! The moment that a run or a lesson is about, for a topic's card and for print.
 
+use dynamo_analysis::condition::settling::is_changing;
 use dynamo_core::Key;
 use dynamo_core::collections::Set;
 use dynamo_explain::steps::StepSubject;
@@ -14,7 +15,6 @@ use crate::selection::opening::first_key;
 use crate::selection::step_view::StepView;
 use crate::selection::{Mode, Selection};
 use crate::session::{Action, Playback, Session};
-use crate::trace::cluster::is_changing;
 use crate::trace::shared::SharedRun;
 
 /// How many records are simulated for a picture on paper.

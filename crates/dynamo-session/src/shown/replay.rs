@@ -6,6 +6,7 @@ use dynamo_analysis::account::Account;
 use dynamo_analysis::pick::Pick;
 use dynamo_analysis::replies;
 use dynamo_core::RequestId;
+use dynamo_explain::phrases::flags::anomaly_title;
 use dynamo_explain::phrases::{Tone, setback, tone};
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{View, english};
@@ -14,7 +15,6 @@ use super::ring_data::{Magnifier, RingData};
 use crate::document::replay::{Difference, ReplayVerdict, Replayed, latency, returned};
 use crate::selection::{Mode, Selection};
 use crate::session::{Session, VALUES_STAY};
-use crate::trace::flags;
 use crate::trace::shared::SharedRun;
 
 /// One command in both runs.
@@ -202,7 +202,7 @@ fn result(run: &SharedRun, view: &View, id: RequestId) -> Option<(Tone, String)>
         _ => format!("{} after {took}", english::capitalized(setback(ended)?)),
     };
     Some(match flag {
-        Some(anomaly) => (Tone::Unknown, format!("{}. {text}", flags::title(anomaly))),
+        Some(anomaly) => (Tone::Unknown, format!("{}. {text}", anomaly_title(anomaly))),
         None => (tone(ended), text),
     })
 }

@@ -4,6 +4,7 @@ use dynamo_analysis::condition::is_write_pending;
 use dynamo_analysis::inspect::search::Search;
 use dynamo_core::{Fact, Key, NodeId};
 use dynamo_explain::steps::Repair;
+use dynamo_sim::reach::are_connected;
 use dynamo_sim::script::{MessageFault, OperationKind};
 use dynamo_sim::trace::EventId;
 use dynamo_sim::{Command, TraceEvent};
@@ -13,7 +14,6 @@ use crate::commands::merkle::Experiment;
 use crate::selection::topic::Topic;
 use crate::session::Session;
 use crate::shown::Shown;
-use crate::trace::cluster::are_connected;
 
 /// Where the view looks for a difference.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

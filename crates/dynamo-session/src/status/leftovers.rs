@@ -1,5 +1,6 @@
 //! What no repair undoes: lost writes, resurrected values and conflicts.
 
+use dynamo_analysis::condition::survey::Survey;
 use dynamo_analysis::replicas::merged;
 use dynamo_check::audit::Anomaly;
 use dynamo_core::{ClientId, Key, RequestId};
@@ -7,7 +8,6 @@ use dynamo_explain::steps::versions;
 use dynamo_sim::View;
 use dynamo_sim::trace::Ended;
 
-use super::survey::Survey;
 use super::{ClusterProblem, Concern, Remedy, quoted};
 use crate::trace::hold::get;
 use crate::trace::shared::SharedRun;

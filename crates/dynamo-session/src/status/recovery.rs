@@ -5,14 +5,15 @@
 //! end the faults -> wait for hints and membership changes -> repair a stale node -> wait -> ...
 //! ```
 
+use dynamo_analysis::condition::settling::{has_moved_keys, is_changing, is_writing};
+use dynamo_analysis::condition::survey::Survey;
 use dynamo_core::{Duration, NodeId, Timer};
+use dynamo_sim::reach::is_running;
 use dynamo_sim::trace::EVENT_WORK;
 use dynamo_sim::{Command, Moment, Time, View, hold};
 
-use super::survey::Survey;
 use super::{faults, has_departed};
 use crate::commands::plan::Plan;
-use crate::trace::cluster::{has_moved_keys, is_changing, is_running, is_writing};
 use crate::trace::order::next_millisecond;
 use crate::trace::shared::SharedRun;
 
@@ -87,7 +88,7 @@ impl Trial {
 
     /// Starts anti-entropy on one stale node, which may also repair the others.
     fn repair(&mut self, view: &View) -> bool {
-        let gaps = Survey::of(&self.run, view).gaps;
+        let gaps = Survey::of(&self.run.index().chronicle, view).gaps;
         gaps.iter().any(|gap| gap.has_source && self.give(Command::Repair(gap.node)))
     }
 

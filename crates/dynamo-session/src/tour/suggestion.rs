@@ -22,6 +22,7 @@ use dynamo_core::{ClientId, Key, NodeId, RequestId, Strictness, Value};
 use dynamo_explain::steps::versions;
 use dynamo_lessons::Tab;
 use dynamo_sim::machine::MachineFault;
+use dynamo_sim::reach::is_running;
 use dynamo_sim::script::{ContextChoice, OperationCommand, OperationKind, Setting};
 use dynamo_sim::{Command, View, hold};
 
@@ -34,7 +35,6 @@ use crate::selection::Mode;
 use crate::selection::look::Look;
 use crate::tour::chapter::Chapter;
 use crate::tour::prediction::Prediction;
-use crate::trace::cluster::is_running;
 use crate::trace::shared::SharedRun;
 use facts::Facts;
 

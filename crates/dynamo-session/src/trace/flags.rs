@@ -1,28 +1,12 @@
-//! The names of flags, as the result card, the ring and the time bar show them.
-
-use std::fmt::Display;
+//! The labels of flags, which name versions by their place in the whole run.
 
 use dynamo_check::audit::{Anomaly, Flag};
 use dynamo_core::RequestId;
 use dynamo_explain::phrases::Names;
+use dynamo_explain::phrases::flags::{anomaly_label, brief_anomaly_label};
 use dynamo_sim::View;
 
 use crate::trace::shared::SharedRun;
-
-/// The most characters of a label. It has to fit on a client's card.
-const LABEL: usize = 16;
-
-/// The name of an anomaly.
-pub fn title(anomaly: Anomaly) -> &'static str {
-    match anomaly {
-        Anomaly::LostWrite => "Write lost",
-        Anomaly::Resurrected(_) => "Resurrected value",
-        Anomaly::MissedOwnWrite => "Read-your-writes violation",
-        Anomaly::MissedSibling => "Incomplete read",
-        Anomaly::WentBack => "Read went back",
-        _ => "Stale read",
-    }
-}
 
 /// The name of the version that was missed, lost or resurrected.
 pub fn subject(run: &SharedRun, flag: &Flag) -> String {
@@ -34,24 +18,12 @@ pub fn subject(run: &SharedRun, flag: &Flag) -> String {
 
 /// A short label, such as "stale: missed B".
 pub fn label(run: &SharedRun, flag: &Flag) -> String {
-    let version = subject(run, flag);
-    let label = match flag.anomaly {
-        Anomaly::LostWrite => "write lost".to_string(),
-        Anomaly::Resurrected(_) => format!("resurrected {version}"),
-        Anomaly::MissedOwnWrite => format!("stale: missed {version}"),
-        Anomaly::MissedSibling => missed_label(&version),
-        Anomaly::WentBack => "went back".into(),
-        _ => format!("stale: missed {version}"),
-    };
-    if label.chars().count() <= LABEL { label } else { missed_label(version) }
+    anomaly_label(flag.anomaly, &subject(run, flag))
 }
 
 /// The label of a request in the message diagram, which has less room.
 pub fn brief_label(run: &SharedRun, flag: &Flag) -> String {
-    match flag.anomaly {
-        Anomaly::StaleRead | Anomaly::MissedOwnWrite => "stale".into(),
-        _ => label(run, flag),
-    }
+    brief_anomaly_label(flag.anomaly, &subject(run, flag))
 }
 
 /// The labels for the clients whose last request is flagged in a view of this many records.
@@ -59,16 +31,4 @@ pub(crate) fn of_clients(run: &SharedRun, view: &View, events: usize) -> Vec<(Re
     let audit = run.audit();
     let last = view.clients.keys().filter_map(|client| view.requests.last_of(*client));
     last.filter_map(|(id, _)| Some((id, label(run, audit.flag(id, events)?)))).collect()
-}
-
-/// The class of a flag's colour. Damaged data is worse than a read that repair will correct.
-pub fn severity(anomaly: Anomaly) -> &'static str {
-    match anomaly {
-        Anomaly::LostWrite | Anomaly::Resurrected(_) => "is-bad",
-        _ => "is-warn",
-    }
-}
-
-fn missed_label(version: impl Display) -> String {
-    format!("missed {version}")
 }

@@ -4,8 +4,8 @@
 
 mod keys;
 
-use super::partitions::Partitions;
 use dynamo_analysis::letters::Letters;
+use dynamo_analysis::network::partitions::Partitions;
 use dynamo_analysis::overview::Chronicle;
 use dynamo_analysis::pick::Pick;
 use dynamo_core::{ClientId, Endpoint, Fact, Key, NodeId, Operation, Outcome, RequestId};

@@ -6,6 +6,7 @@ mod effects;
 pub(crate) mod script;
 
 use dynamo_analysis::causality::Question;
+use dynamo_analysis::condition::settling;
 use dynamo_analysis::overview::Mode;
 use dynamo_core::{ClientId, Duration};
 use dynamo_explain::steps::{RunStep, explanation};
@@ -13,8 +14,8 @@ use dynamo_lessons::{Act, End, Event, Lesson, ViewOption};
 use dynamo_sim::trace::{Access, EventId};
 use dynamo_sim::{Moment, Run, Time, View, hold};
 
+use crate::trace::rerouted;
 use crate::trace::shared::SharedRun;
-use crate::trace::{cluster, rerouted};
 pub(crate) use awaited::Awaited;
 pub(crate) use effects::instant;
 use effects::{LONGEST, QUIET, first, follow_requests, hides_data_loss, last_step, repaired};
@@ -67,21 +68,22 @@ impl Stop {
             end = end.max(repaired(run, from, node));
         }
         if awaited.recovery {
-            let recovered = first(run, from, RECOVERY, &|view| !cluster::is_recovering(view));
+            let recovered = first(run, from, RECOVERY, &|view| !settling::is_recovering(view));
             if !hides_data_loss(run, from, recovered) {
                 end = end.max(recovered);
             }
         }
         if let Some(changes) = awaited.changes {
             let is_over = |view: &View| {
-                let is_complete = !cluster::is_changing(view) && !cluster::has_moved_keys(view);
-                view.newest().history.len() >= changes && (is_complete || cluster::is_stalled(view))
+                let is_complete = !settling::is_changing(view) && !settling::has_moved_keys(view);
+                view.newest().history.len() >= changes
+                    && (is_complete || settling::is_stalled(view))
             };
             end = end.max(first(run, from, LONGEST, &is_over));
         }
         end = last_step(run, end);
         end = if end > from { behind(end) } else { end };
-        end = first(run, end, QUIET, &|view| !cluster::is_writing(view));
+        end = first(run, end, QUIET, &|view| !settling::is_writing(view));
         let events = |until| run.index().told.partition_point(|moment| *moment <= until);
         let events = (events(end) - events(from)) as f64;
         let pace = awaited.changes.map_or(1.0, |_| (events / CHANGE_EVENTS).max(1.0));

@@ -1,5 +1,6 @@
 //! Merkle: Add keys, Miss a write, Wipe its disk and Compare trees.
 
+use dynamo_analysis::condition::settling::is_recovering;
 use dynamo_analysis::inspect::search::Search;
 use dynamo_core::{Key, NodeId};
 use dynamo_explain::phrases::search::headline;
@@ -12,7 +13,6 @@ use dynamo_session::commands::merkle::{Experiment, too_many_tokens};
 use dynamo_session::session::Navigate;
 use dynamo_session::shown::ring_data::RingData;
 use dynamo_session::shown::trees::{self, Scope};
-use dynamo_session::trace::cluster::is_recovering;
 
 use super::*;
 use crate::integration::driver::{self, after, waited};

@@ -3,11 +3,12 @@
 use dynamo_analysis::causality::Question;
 use dynamo_analysis::pick::Pick;
 use dynamo_core::{Key, RequestId};
+use dynamo_explain::phrases::flags::anomaly_title;
 use dynamo_explain::phrases::{Tone, WAITING, ended_after, tone};
+use dynamo_scene::palette;
 use dynamo_session::shown::log::writers;
 use dynamo_session::shown::phrase::{Phrase, verb};
 use dynamo_session::shown::{Shown, is_put};
-use dynamo_session::trace::flags;
 use dynamo_sim::english;
 use dynamo_sim::trace::{Ended, Started};
 use dynamo_sim::view::RequestView;
@@ -85,7 +86,7 @@ fn outcome(shown: &Shown, dispatch: &Dispatch, view: &RequestView) -> Html {
             <b>{ format!("{verdict} {}. ", length(at.since(view.at))) }</b>
             if tone(ended) != Tone::Good { { ended_after(ended, None, shown.names()) + " " } }
             if let Some(anomaly) = flag {
-                <span class={classes!("flag-title", flags::severity(anomaly))}>{ flags::title(anomaly) }{ ". " }</span>
+                <span class={classes!("flag-title", palette::severity_class(anomaly))}>{ anomaly_title(anomaly) }{ ". " }</span>
             }
             { why(dispatch, Question::Event(*event), name) }
         </p>

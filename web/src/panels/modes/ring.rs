@@ -1,12 +1,12 @@
 //! The settings of All keys: tokens per node, the weight of a node, and N.
 
+use dynamo_analysis::condition::settling::is_changing;
 use dynamo_analysis::overview::shares::{MANY_TOKENS, poor_gain};
 use dynamo_core::{Key, NodeId, Strategy};
 use dynamo_session::commands::offers::{obstacle, requested_strategy};
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::session::Action;
 use dynamo_session::shown::Shown;
-use dynamo_session::trace::cluster::is_changing;
 
 use super::members::chosen;
 use crate::kit::fields::NumberChoice;

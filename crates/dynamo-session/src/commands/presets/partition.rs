@@ -5,11 +5,10 @@ use dynamo_analysis::network;
 use dynamo_core::{Change, ClientId, Endpoint, Key, Member, NodeId};
 use dynamo_scene::layout::Layout;
 pub(crate) use dynamo_sim::reach::Walk;
+use dynamo_sim::reach::is_running;
 use dynamo_sim::script::Cut;
 use dynamo_sim::{Command, View, english};
 use itertools::Itertools;
-
-use crate::trace::cluster::is_running;
 
 pub(crate) const NEEDS_TWO_NODES: &str =
     "A network partition needs at least two nodes. Add a node first.";

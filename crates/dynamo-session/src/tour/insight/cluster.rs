@@ -1,12 +1,12 @@
 //! What the chapters about the whole cluster show: where keys move, and what each node knows.
 
+use dynamo_analysis::condition::settling::is_changing;
 use dynamo_core::{NodeId, Strategy};
 use dynamo_explain::steps::{RunStep, StepKind, StepSubject};
 use dynamo_sim::{Command, english};
 
 use super::{Insight, Scene};
 use crate::tour::chapter::Chapter;
-use crate::trace::cluster::is_changing;
 
 /// The result of the last step that has commands.
 pub(super) fn of(scene: &Scene<'_>, step: &RunStep) -> Option<Insight> {

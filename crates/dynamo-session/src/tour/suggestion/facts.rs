@@ -1,16 +1,17 @@
 //! What a suggestion depends on: the state of one key, and what the run has shown so far.
 
+use dynamo_analysis::condition::settling;
 use dynamo_analysis::network::reaches;
 use dynamo_core::{ClientId, Fact, Key, NodeId, RequestId, Versioning, Versions};
+use dynamo_sim::reach::{are_connected, is_running};
 use dynamo_sim::trace::{Access, Ended, EventId};
 use dynamo_sim::view::RequestView;
-use dynamo_sim::{Command, TraceEvent, View};
+use dynamo_sim::{Command, TraceEvent, View, reach};
 use itertools::Itertools;
 
 use crate::commands::presets::partition::{CLIENTS, Walk};
 use crate::commands::proposal;
 use crate::tour::chapter::Chapter;
-use crate::trace::cluster::{self, are_connected, is_running};
 use crate::trace::shared::SharedRun;
 use crate::trace::stops::has_open_requests;
 
@@ -40,10 +41,10 @@ impl<'a> Facts<'a> {
     /// Whether something is about to happen by itself, as in a pause in the middle of a request.
     pub(crate) fn is_unsettled(&self) -> bool {
         let view = self.view;
-        cluster::is_writing(view)
+        settling::is_writing(view)
             || self.is_within_command()
-            || cluster::is_recovering(view)
-            || cluster::is_changing(view) && cluster::unreachable(view).is_empty()
+            || settling::is_recovering(view)
+            || settling::is_changing(view) && reach::unreachable(view).is_empty()
             || has_open_requests(self.run, view)
     }
 

@@ -1,11 +1,12 @@
 //! The results that playback waits for after a command.
 
 use dynamo_analysis::condition::blocks_writes;
+use dynamo_analysis::condition::settling;
 use dynamo_core::{NodeId, RequestId};
 use dynamo_sim::script::FaultChange;
 use dynamo_sim::{Command, View};
 
-use crate::trace::{cluster, hold};
+use crate::trace::hold;
 
 /// The results that playback waits for.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -41,7 +42,7 @@ impl Awaited {
             _ if makes_nodes_reachable(command) => {
                 self.recovery = true;
                 // A membership change may have been waiting for these nodes.
-                self.changes = self.changes.or(cluster::is_changing(view).then_some(changes));
+                self.changes = self.changes.or(settling::is_changing(view).then_some(changes));
             }
             _ => return false,
         }

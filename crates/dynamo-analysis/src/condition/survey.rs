@@ -1,16 +1,18 @@
 //! One pass over all disks, which finds the replicas that differ.
 
-use dynamo_analysis::condition::{Copies, Stored, is_affected};
+use dynamo_analysis::condition::is_affected;
 use dynamo_core::{Key, NodeId, RequestId, Store};
 use dynamo_sim::script::FaultKind;
 use dynamo_sim::{View, reach};
 
-use super::distinct;
-use crate::trace::shared::SharedRun;
+use super::{Copies, NodeFault, Stored};
+use crate::overview::Chronicle;
 
 /// A primary replica that is out of date.
-pub(super) struct Gap<'a> {
+pub struct Gap<'a> {
+    /// The primary.
     pub node: NodeId,
+    /// The key.
     pub key: &'a Key,
     /// The latest versions that it lacks. There are none if only its context is behind.
     pub puts: Vec<RequestId>,
@@ -22,9 +24,12 @@ pub(super) struct Gap<'a> {
     pub has_prompt_source: bool,
 }
 
+/// What is not yet as it should be on the disks.
 #[derive(Default)]
-pub(super) struct Survey<'a> {
+pub struct Survey<'a> {
+    /// The replicas that are out of date.
     pub gaps: Vec<Gap<'a>>,
+    /// The stored hints.
     pub hints: Vec<Stored<'a>>,
     /// The replicas that the ring assigns to other nodes.
     pub misplaced: Vec<(NodeId, &'a Key)>,
@@ -39,11 +44,12 @@ pub(super) struct Survey<'a> {
 }
 
 impl<'a> Survey<'a> {
-    pub(crate) fn of(run: &SharedRun, view: &'a View) -> Survey<'a> {
+    /// Surveys a view of the run that the chronicle has read.
+    pub fn of(chronicle: &Chronicle, view: &'a View) -> Survey<'a> {
         let keys: Vec<&Key> = view.minted.keys().collect();
         let mut survey = Survey::default();
         let has_changed = view.nodes.values().any(|node| node.membership.is_some());
-        for copies in Copies::of_all(view, &keys, &run.index().chronicle.tombstones) {
+        for copies in Copies::of_all(view, &keys, &chronicle.tombstones) {
             for (_, sibling) in copies.everywhere().siblings().filter(|(_, it)| it.value.is_some())
             {
                 let put = sibling.request;
@@ -93,11 +99,16 @@ impl<'a> Survey<'a> {
     }
 
     /// The nodes that hinted handoff will not bring up to date.
-    pub(crate) fn unhinted(&self) -> Vec<NodeId> {
-        distinct(self.gaps.iter().filter(|gap| gap.hint.is_none()).map(|gap| gap.node).collect())
+    pub fn unhinted(&self) -> Vec<NodeId> {
+        let unhinted = self.gaps.iter().filter(|gap| gap.hint.is_none());
+        let mut nodes: Vec<NodeId> = unhinted.map(|gap| gap.node).collect();
+        nodes.sort_unstable();
+        nodes.dedup();
+        nodes
     }
 
-    pub(crate) fn is_converged(&self) -> bool {
+    /// Whether every primary has all that it should.
+    pub fn is_converged(&self) -> bool {
         self.gaps.is_empty() && !self.is_writing
     }
 }

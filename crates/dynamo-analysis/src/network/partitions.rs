@@ -32,7 +32,7 @@ struct Ended {
 
 impl Partitions {
     /// Reads the next record.
-    pub(super) fn see(&mut self, id: EventId, event: &TraceEvent) {
+    pub fn see(&mut self, id: EventId, event: &TraceEvent) {
         let TraceEvent::CommandApplied { command, .. } = event else { return };
         match command {
             Command::Operation(request) => self.key = Some(request.key.clone()),
