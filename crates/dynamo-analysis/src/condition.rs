@@ -21,7 +21,8 @@ pub mod survey;
 mod tombstones;
 
 pub use change::{Stall, unfinished};
-pub use copies::{Copies, Stored, is_write_pending};
+use copies::Stored;
+pub use copies::{Copies, is_write_pending};
 pub(crate) use copies::{has_siblings, stored, stores_superseded};
 pub(crate) use faults::has_outage;
 pub use faults::{

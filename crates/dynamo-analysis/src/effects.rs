@@ -3,18 +3,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use dynamo_analysis::writes::{EndedWrite, Fate};
 use dynamo_core::id::{Subject, TaskKind};
-use dynamo_core::ClientId;
-use dynamo_core::Endpoint;
-use dynamo_core::Fact;
-use dynamo_core::Key;
-use dynamo_core::NodeId;
-use dynamo_core::Operation;
-use dynamo_core::Outcome;
-use dynamo_core::RequestId;
-use dynamo_core::Store;
-use dynamo_core::Versions;
+use dynamo_core::{
+    ClientId, Endpoint, Fact, Key, NodeId, Operation, Outcome, RequestId, Store, Versions,
+};
 use dynamo_sim::trace::{Ended, EventId, Record, Trace};
 use dynamo_sim::{Moment, Run, TraceEvent};
 

@@ -123,7 +123,7 @@ impl Cluster {
     }
 
     /// The nodes that are up and take part or were removed.
-    pub fn up(&self) -> Vec<NodeId> {
+    pub(crate) fn up(&self) -> Vec<NodeId> {
         self.memberships.up(&self.down)
     }
 

@@ -168,7 +168,7 @@ impl Memberships {
     }
 
     /// The nodes that are up and take part or were removed.
-    pub fn up(&self, down: &Set<NodeId>) -> Vec<NodeId> {
+    pub(crate) fn up(&self, down: &Set<NodeId>) -> Vec<NodeId> {
         self.newest.audience().into_iter().filter(|node| !down.contains(node)).collect()
     }
 

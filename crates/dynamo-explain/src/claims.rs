@@ -131,14 +131,14 @@ impl<'a> Words<'a> {
     }
 
     /// The faults among some causes, as the first sentence of an explanation, without its full stop.
-    pub fn lead(self, causes: &[Statement]) -> Option<String> {
+    pub(crate) fn lead(self, causes: &[Statement]) -> Option<String> {
         let mut faults = causes.to_vec();
         faults.retain(|cause| matches!(cause.claim, Claim::Faulty { .. }));
         Some(self.clauses(&faults, usize::MAX)?.to_string())
     }
 
     /// Some claims as part of a sentence.
-    pub fn claims(self, claims: &[&Claim]) -> String {
+    pub(crate) fn claims(self, claims: &[&Claim]) -> String {
         self.grouped(claims.iter().filter_map(|claim| self.short(claim))).iter().join("; ")
     }
 

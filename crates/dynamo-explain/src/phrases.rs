@@ -26,9 +26,11 @@ pub(crate) mod told;
 pub mod until;
 
 pub use checks::{check, status};
-pub use commands::{command_help, refused};
+pub use commands::command_help;
+pub(crate) use commands::refused;
 pub use ends::{Tone, WAITING, ended_after, refusal, tone};
-pub use fault_words::{FaultWords, Forms, Headline, StatusWords, WhatIfWords, obstacle_predicate};
+pub(crate) use fault_words::Forms;
+pub use fault_words::{FaultWords, Headline, StatusWords, obstacle_predicate};
 pub use faults::recovery_found;
 pub use messages::kind;
 pub(crate) use messages::loss;

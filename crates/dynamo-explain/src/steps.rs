@@ -27,7 +27,6 @@ mod sentences;
 mod subject;
 mod timeline;
 pub(crate) mod writes;
-mod writes;
 
 use dynamo_analysis::letters::Letters;
 use dynamo_analysis::wait::TimerWait;
@@ -320,7 +319,7 @@ impl Steps {
 }
 
 /// The run's own caption of a record in a step. It searches no other steps.
-pub fn sentence(
+pub(crate) fn sentence(
     trace: &Trace,
     audit: &Audit,
     Naming { view, focus, style }: Naming<'_>,

@@ -2,7 +2,6 @@
 
 mod spacing;
 
-use dynamo_analysis::writes::EndedWrite;
 use dynamo_analysis::inspect::search::Level;
 use dynamo_analysis::inspect::search::Search;
 use dynamo_analysis::inspect::search::is_past;

@@ -1,7 +1,7 @@
 //! What the page reads from a run: its index, findings and problems, and where playback stops.
 
 pub mod asked;
-pub mod cluster;
+pub(crate) mod cluster;
 pub mod findings;
 pub mod flags;
 pub mod hold;

@@ -4,6 +4,7 @@ pub(crate) mod event;
 pub(crate) mod finding;
 #[doc(hidden)]
 pub mod idle;
+#[doc(hidden)]
 pub mod landmarks;
 #[doc(hidden)]
 pub mod loads;

@@ -57,7 +57,7 @@ impl<'a> Copies<'a> {
     }
 
     /// Those of many keys, which must be sorted, in one pass over the disks.
-    pub fn of_all(view: &'a View, keys: &[&'a Key], tombstones: &Tombstones) -> Vec<Self> {
+    pub(crate) fn of_all(view: &'a View, keys: &[&'a Key], tombstones: &Tombstones) -> Vec<Self> {
         let mut all: Vec<Self> = keys.iter().map(|key| Copies::none(view, key)).collect();
         let departed = departed(view);
         for (&node, state) in &view.nodes {
@@ -106,7 +106,7 @@ impl<'a> Copies<'a> {
     }
 
     /// The merge of all disks, including those of departed nodes.
-    pub fn everywhere(&self) -> Versions {
+    pub(crate) fn everywhere(&self) -> Versions {
         let mut all = self.latest.clone();
         all.merge(&self.abandoned);
         all

@@ -1,11 +1,10 @@
 //! One pass over all disks, which finds the replicas that differ.
 
-use dynamo_analysis::condition::is_affected;
 use dynamo_core::{Key, NodeId, RequestId, Store};
 use dynamo_sim::script::FaultKind;
 use dynamo_sim::{View, reach};
 
-use super::{Copies, NodeFault, Stored};
+use super::{Copies, Stored, is_affected};
 use crate::overview::Chronicle;
 
 /// A primary replica that is out of date.

@@ -275,7 +275,7 @@ fn arrived(trace: &Trace, id: EventId) -> Option<EventId> {
 }
 
 /// The transfer whose arrival caused a disk operation.
-pub fn transfer_behind(trace: &Trace, asked: EventId) -> Option<EventId> {
+pub(crate) fn transfer_behind(trace: &Trace, asked: EventId) -> Option<EventId> {
     let sent = arrived(trace, trace.get(asked)?.cause?)?;
     is_transfer(&trace.message(sent)?.0.subject).then_some(sent)
 }

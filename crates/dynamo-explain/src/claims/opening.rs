@@ -19,7 +19,7 @@ impl Words<'_> {
     }
 
     /// Clauses as one sentence, without its full stop.
-    pub fn enumeration(clauses: Vec<Fragment>) -> String {
+    pub(crate) fn enumeration(clauses: Vec<Fragment>) -> String {
         let count = clauses.len();
         let mut text = String::new();
         for (index, clause) in clauses.into_iter().enumerate() {
@@ -68,7 +68,7 @@ impl Words<'_> {
 
     /// The setting or the membership change for which a failed request could not do without its
     /// missing nodes.
-    pub fn rule_of_failure(self, trace: &Trace, failure: &Failure) -> Option<String> {
+    pub(crate) fn rule_of_failure(self, trace: &Trace, failure: &Failure) -> Option<String> {
         let rule = self.rule_of_quorum(trace, failure);
         // Otherwise the opening would name a node that the request has not used, without a reason.
         let Some(node) = self.account.faulty_newcomer(trace, self.view, failure) else {
@@ -104,7 +104,7 @@ impl Words<'_> {
     }
 
     /// Says that R or W is N, if it is.
-    pub fn rule_of_all(self, trace: &Trace) -> Option<String> {
+    pub(crate) fn rule_of_all(self, trace: &Trace) -> Option<String> {
         let started = &self.account.started;
         if usize::from(started.needed) < self.account.primaries(trace, self.view).len() {
             return None;

@@ -10,7 +10,7 @@ use super::text::listed;
 use super::{Names, members, settings};
 
 /// Why a command could not be carried out.
-pub fn refused(why: &Refused, names: Names<'_>) -> String {
+pub(crate) fn refused(why: &Refused, names: Names<'_>) -> String {
     match why {
         Refused::NoSuchNode(node) => format!("There is no {} in this cluster.", names.node(*node)),
         Refused::AlreadyDown(node) => format!("{} is already down.", names.node(*node)),

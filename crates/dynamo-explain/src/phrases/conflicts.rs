@@ -41,7 +41,7 @@ pub(crate) fn overruling(loser: &str, winner: &str) -> String {
 }
 
 /// A wrong clock as a sentence, without its full stop.
-pub fn skew(view: &View, Skew { ahead, behind }: Skew) -> String {
+pub(crate) fn skew(view: &View, Skew { ahead, behind }: Skew) -> String {
     if ahead == behind {
         format!("The clock of {} stood still or went back", view.name(behind))
     } else {

@@ -57,7 +57,7 @@ pub fn automatic_scale(setup: &Setup) -> Option<String> {
 }
 
 /// The caption of a completed change.
-pub fn caption(shares: Shares<'_>, view: &View, rebalance: &Rebalance) -> String {
+pub(crate) fn caption(shares: Shares<'_>, view: &View, rebalance: &Rebalance) -> String {
     let [old, new] = &rebalance.rings;
     match shares {
         Shares::All => tokens_caption(old, new),

@@ -9,7 +9,7 @@ use dynamo_sim::{Time, english};
 const KEY_SHOWN: usize = 40;
 
 /// A key as part of a sentence.
-pub fn key_words(key: &Key) -> String {
+pub(crate) fn key_words(key: &Key) -> String {
     shortened(key.as_str(), KEY_SHOWN)
 }
 

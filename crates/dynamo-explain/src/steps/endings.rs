@@ -4,10 +4,8 @@
 //! A node counts the differences that it has found, even if a disk refuses them or another exchange
 //! finds them too. So the keys are counted here, where they reach a disk.
 
-use dynamo_analysis::condition::hint_owners;
-use dynamo_analysis::condition::write_obstacle;
-use dynamo_analysis::writes::EndedWrite;
-use dynamo_analysis::writes::Fate;
+use dynamo_analysis::condition::{hint_owners, write_obstacle};
+use dynamo_analysis::writes::{EndedWrite, Fate};
 use dynamo_core::collections::Set;
 use dynamo_core::fact::ExchangeEnd;
 use dynamo_core::{Fact, Key, NodeId, Outcome};
@@ -17,8 +15,7 @@ use dynamo_sim::{Command, Moment, TraceEvent, View, english};
 use super::narrator::named;
 use super::timeline::{At, Timeline};
 use super::writes::anti_entropy_refused;
-use crate::phrases::key_words;
-use crate::phrases::obstacle_predicate;
+use crate::phrases::{key_words, obstacle_predicate};
 
 /// Something has finished, failed or begun to wait.
 #[derive(Clone, Debug, PartialEq)]
@@ -228,7 +225,7 @@ impl Ending {
     }
 
     /// Whether an operator's repair has not done its job.
-    pub fn is_failure(&self) -> bool {
+    pub(crate) fn is_failure(&self) -> bool {
         matches!(self.end, End::RepairFailed { .. } | End::RepairCrashed)
     }
 

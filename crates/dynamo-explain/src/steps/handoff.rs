@@ -3,7 +3,6 @@
 use dynamo_analysis::account::Account;
 use dynamo_analysis::account::Claim;
 use dynamo_analysis::account::MessageObstacle;
-use dynamo_analysis::writes::Fate;
 use dynamo_core::id::TaskKind;
 use dynamo_core::message::{MessageName, Write};
 use dynamo_core::{Endpoint, Fact, Key, Message, NodeId, Operation, Outcome, Strictness};

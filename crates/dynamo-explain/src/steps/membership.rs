@@ -7,7 +7,6 @@ use dynamo_analysis::overview::rebalance::Rebalance;
 use dynamo_analysis::overview::shares::Shares;
 use dynamo_analysis::overview::{GossipHop, Telling};
 use dynamo_analysis::writes::sender_keeps_key;
-use dynamo_analysis::writes::Fate;
 use dynamo_core::id::TaskKind;
 use dynamo_core::message::MessageName;
 use dynamo_core::{Change, Endpoint, Fact, Key, Message, NodeId, Operation};

@@ -61,7 +61,7 @@ pub fn repair_wait(view: &View, node: NodeId) -> Option<String> {
 }
 
 /// A node deletes a key that has moved only after every replica has stored it once more.
-pub fn kept_copy(holder: &str, what: &str, full: &str) -> String {
+pub(crate) fn kept_copy(holder: &str, what: &str, full: &str) -> String {
     format!(
         "{holder} keeps its old copy of {what}, because {full} is full and cannot confirm its own."
     )

@@ -31,7 +31,7 @@ impl Report<'_> {
     }
 
     /// The request and its result with all clauses, for a reader who has no picture.
-    pub fn in_full(&self) -> String {
+    pub(crate) fn in_full(&self) -> String {
         let Started { request, needed, .. } = self.account.started;
         let result = || {
             self.caption()
