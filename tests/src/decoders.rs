@@ -44,17 +44,18 @@ pub type Check = Box<dyn FnOnce()>;
 
 /// Every way in.
 pub const DECODERS: &[Decoder] = &[
+    // A suggestion for an unknown word allocates briefly for each keyword that it compares.
     Decoder {
         name: "script",
         read: script,
         good: good::script,
-        memory: Memory { flat: 20_000, per_byte: 200 },
+        memory: Memory { flat: 200_000, per_byte: 200 },
     },
     Decoder {
         name: "saved",
         read: saved,
         good: good::saved,
-        memory: Memory { flat: 20_000, per_byte: 200 },
+        memory: Memory { flat: 200_000, per_byte: 200 },
     },
     // It unpacks to at most a megabyte of text.
     Decoder {

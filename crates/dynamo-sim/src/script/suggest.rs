@@ -97,7 +97,7 @@ fn remoteness(word: &str, name: &str) -> Option<usize> {
         return Some(TYPO);
     }
     let is_shared = |part: &&str| {
-        let is_like = |other| edit_distance(part, other) <= usize::from(part.len() > 3);
+        let is_like = |other| *part == other || part.len() > 3 && edit_distance(part, other) == 1;
         name.split('-').any(is_like) || related(part, name).is_some()
     };
     let shared = word.split('-').filter(is_shared).count().min(9);
