@@ -10,6 +10,32 @@
 //! | `state` | hooks that connect components to `dynamo-session` |
 //! | `platform`, `words` | storage, theme, iframe messages; values as text |
 //! | `kit` | fields, dialogs, hooks |
+//!
+//! # Rules for components
+//!
+//! - **Hooks** come from `kit::prelude`. Unlike Yew's, they are not compiled again for each type,
+//!   which keeps the download small.
+//! - **Speech and focus.** Components only mark elements with `data-say`, `data-next` and
+//!   `data-focus`, for `web/assets/speech.js` and `focus.js`.
+//! - **Presses.** `web/assets/presses.js` drops the second click of a double click if the control
+//!   under it, or its label, has changed. No button has a guard of its own.
+//! - **Stable controls.** Yew pairs children without keys from the last one, so an `Option` or a `{
+//!   for … }` whose length changes mounts its earlier siblings again, and they lose the focus.
+//!   After a control, write `if let`, or wrap the list in `<>…</>`.
+//! - **The shell.** The session's `Panel` says whether a view, a tool, an inspector or an
+//!   explanation is visible. `Page` and `Embed` each have a `layout.rs`, which decides what is
+//!   shown and needs no browser, and a `parts.rs`, which draws it. `page/regions.rs` chooses the
+//!   component for each region of the window, and `shell.css` places the regions.
+//! - **Styles.** Components query their container, never the window. The cascade layer `shell`
+//!   outranks `components`; presenting, print and pictures are outside both. Colours, font sizes
+//!   and the stage are in `crates/dynamo-scene/styles`, because exports embed them.
+//! - **Loading.** The published page shows a static rendering until `web/assets/start.js` has
+//!   loaded the Wasm module. The module then replays what the visitor has clicked meanwhile. The
+//!   site relies on HTTP compression, because a browser can then compile the module while it
+//!   downloads. The single file and embeds without an origin cannot fetch it, so they get a script
+//!   with the xz-compressed module and its decoder (`web/publish/pack-module.mjs`).
+//!   `web/publish/finish.mjs` adds the static rendering, the content security policy, the single
+//!   file, the SCORM packages and the manual to Trunk's output.
 #![deny(unreachable_pub)]
 
 mod adapters;

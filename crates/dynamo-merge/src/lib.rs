@@ -1,5 +1,8 @@
 //! Semantic reconciliation (4.4): compares siblings as JSON, lists or text, builds the merged value
 //! from the user's choices, and says what those lose. It knows no run.
+//!
+//! `json`, `plain`, `prose` and `separators` split values into parts. `table` aligns those in rows,
+//! `rules` and `order` make the result from a `Draft`, and `effects` and `lines` say what it loses.
 #![deny(unreachable_pub)]
 
 mod ancestry;

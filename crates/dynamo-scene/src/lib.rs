@@ -1,4 +1,4 @@
-//! Turns simulation state into shapes and captions: layout, styles and labels. It does not depend
+//! Turns simulation state into shapes: layout, styles and labels. It does not depend
 //! on a browser; the same shapes become keyed SVG nodes on the page and standalone SVG files.
 //!
 //! ```
@@ -13,25 +13,17 @@
 //! # Ok::<(), dynamo_sim::ParseError>(())
 //! ```
 //!
-//! Each module depends only on those listed after it:
-//!
-//! | Module | Contents |
-//! |---|---|
-//! | `ladder`, `search`, `canvas` | the message diagram; anti-entropy as a search; the shapes of both |
-//! | `words` | captions, explanations and other descriptions |
-//! | `steps` | a run as steps with captions; an explanation as steps |
-//! | `film` | scenes as an animated SVG |
-//! | `stage` | the ring at one simulation time |
-//! | `compare` | the differences between two runs |
-//! | `chart` | charts with confidence intervals, for the laboratory |
-//! | `inspect` | the versions of a key, an anti-entropy session, the cost of an operation |
-//! | `overview` | where all keys are, what a membership change moved, and who told whom |
-//! | `replicas`, `gossip` | the replicas of a key with their clocks; the progress of a membership change |
-//! | `json` | the parts of a JSON value, and which of them correspond in two versions |
-//! | `phrases` | names and short descriptions |
-//! | `condition` | the members, what replicas lack, what blocks a change, and the active faults |
-//! | `layout`, `network`, `mark`, `letters`, `excerpt`, `pick`, `shape`, `svg` | positions, reachability, message styles, version labels, shortened values, selection, shapes and SVG output |
+//! `docs/rust.md` in the repository lists the public API. Everything else can change in any release.
 #![deny(unreachable_pub)]
+
+// | Module | Contents |
+// |---|---|
+// | `stage` | The ring at one simulation time. It has six layers, because a browser repaints a changed surface whole. |
+// | `sequence_diagram`, `search`, `canvas` | The message diagram; anti-entropy as a search; the shapes of both |
+// | `difference_marks`, `badges` | Where two runs differ; the legend |
+// | `chart` | Charts with confidence intervals |
+// | `film` | Scenes as an animated SVG |
+// | `layout`, `mark`, `palette`, `shape`, `svg` | Positions, message styles, colours, shapes and SVG output |
 
 #[doc(hidden)]
 pub mod badges;

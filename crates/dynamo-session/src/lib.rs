@@ -1,7 +1,99 @@
 //! The state of the playground page, without a browser. [`session::Session`] holds it, and every
-//! change is an action for its reducer. ARCHITECTURE.md describes the folders.
+//! change is an action for its reducer.
 //!
 //! This crate is internal to the page, and its API may change in any release.
+//!
+//! # Terms
+//!
+//! | Term | Meaning |
+//! |---|---|
+//! | `Session` | The whole state of the page. `reduce` returns the state after an action. |
+//! | `Document` | The open script with its branches and its run. Storage, Undo and grading act on it. |
+//! | `Activity` | What that run is part of: free play, the tour, an example or a lesson |
+//! | `Selection` | What the user looks at. It never changes the document. |
+//! | `Look` | A mode of the stage, and the view beside it. A step can store one. |
+//! | `Variant` | A setting under which a run is compared with itself ("Same run with…") |
+//! | Pictured run | The run on screen: the document's, or its variant while "Why?" explains that |
+//! | `Shown` | The pictured run at the playhead, with the selection: the props of a panel |
+//! | `RingData` | All that one ring is drawn from, on the page or in an exported picture |
+//! | `Rest` | The moment and the cluster's state at the end of the playing action. The next click applies there. |
+//! | `Offers` | What the activity allows, such as ready-made commands (shortcuts) or texts that say what will happen (spoilers) |
+//! | `Surface` | What the page, an embed or a printout allows, such as commands, the search, or Present and the pencil on the time bar |
+//!
+//! # What is offered
+//!
+//! A control appears only if the activity and the surface both allow it. Each has its table at the
+//! top of one file: `session/offers.rs` and `web/src/state/surface.rs`. An embed whose author has
+//! listed its controls is a *widget* (`Surface::chosen`). A component reads `Offers` and `Surface`,
+//! and never decides this from other flags. Both are derived each time, because any action can
+//! change them.
+//!
+//! # Which run
+//!
+//! `document.run` is always the user's run, so code that changes, stores or grades a run reads
+//! that. Code that draws a run or looks up an `EventId` calls `Session::pictured_run`. The two
+//! differ only while "Why?" explains a request of the second run in "Same run with…"
+//! (`session/pictured.rs`). Links, exported pictures and the queries of `window.dynamo` give the
+//! pictured run, but a saved file has the user's.
+//!
+//! # What is on screen
+//!
+//! `Screen` (`address/options.rs`) holds what is shown beside the run: the mode, the view and the
+//! open *layers*, such as a tool, "Why?" or a replay (`session/layers.rs`). Links, reloads and
+//! history entries all store its text. A link keeps only "Why?" and the replay.
+//!
+//! Each layer that the user opens has a history entry, so Back closes it and Forward reopens it
+//! (`address/entries.rs`). `Dispatch` holds the open dialog (`web/src/state/dialogs.rs`), and only
+//! `web/src/page/dialogs.rs` draws it.
+//!
+//! # Owners of state
+//!
+//! `Session` delegates these parts of its state to separate types:
+//!
+//! | Type | File | Owns |
+//! |---|---|---|
+//! | `Reading` | `document/reading.rs` | Whether a lesson's step is over, what it still asks, and whose attempt is shown. It is derived, and stores nothing. |
+//! | `Reminders` | `document/reminders.rs` | The answers that an author has to check after an edit |
+//! | `OpenReplay` | `document/replay/open.rs` | The changed settings of "What if?", both runs, and the command that is shown |
+//! | `Presentation` | `session/presentation.rs` | The running presentation, the slide that a presenter has left with Esc, and the state to return to from each |
+//! | `Loading` | `session/loading.rs` | The progress of a large run, and the commands that wait for it |
+//!
+//! Every change ends in `Session::finish`, which brings these up to date. Its comments give the
+//! reasons for its order.
+//!
+//! # Folders
+//!
+//! Each imports only those above it, which `crates/xtask/tests/imports.rs` checks.
+//!
+//! | Folder | Decides |
+//! |---|---|
+//! | `words` | The texts of notices |
+//! | `trace` | What a run says: its index, flags and problems, the order of steps, and where playback stops (`stops.rs`) |
+//! | `commands` | Which commands a form or button gives, and whether it is offered |
+//! | `status` | What is wrong with the cluster, its remedies, and the commands of "Recover all" (`recovery.rs`) |
+//! | `merge` | Which siblings a client can merge, and what they descend from |
+//! | `selection` | What the user looks at: key, mode, view, tool and open explanation. |
+//! | `tour` | The tour's chapters, its texts and suggested actions, and the examples. The texts are computed from the run, so they stay true if the visitor clicks something else. |
+//! | `course` | Topics, search and progress, and the paging, exercises and grading of lessons. `outline` converts between a lesson file and a script whose comments hold the questions. |
+//! | `document` | The open script with its branches, replays, Undo and playhead. Only `Document::apply` writes the script. Each line has an ID beside it (`step_ids.rs`), under which an unapplied edit is kept. |
+//! | `session` | Only coordination: groups the state by lifetime, and routes each subject of actions to the folders above. Commands enter in `input.rs`. |
+//! | `storage` | Stored documents, and students' attempts (`homework.rs`). `workspace` saves each new session before it is shown. Store other data about a document under a key `KIND.ID`, so that it is deleted and restored with the document. Versions 0.2.x share the storage and evict their own keys, so those are only imported. |
+//! | `shown` | What components read: the ring's shapes, an exercise's controls, the health chart's data |
+//! | `host` | The commands that the page around an embed gives, their queue, and the results that it receives |
+//! | `files`, `address` | What a file or an address opens, the address of a session, and the entries of the browser's history |
+//!
+//! # Playback
+//!
+//! - **Motion.** Outside workloads, a schedule maps real time to simulation time
+//!   (`document/player/schedule.rs`). It is a pure function of the run, the mode and what the
+//!   viewer has seen. Events that the mode does not draw get no playback time
+//!   (`schedule/highlights.rs`).
+//! - **Taking turns.** Clicks are not queued. If the user clicks while an action plays, the session
+//!   jumps to the end of that action (`Rest`) and applies the click there. The picture then catches
+//!   up (`document/player/lag.rs`). Controls read the state at that end (`Shown::in_turn`), but
+//!   results appear only when the picture reaches them.
+//! - **Presenting** shows a copy that is never stored (`session/lecture.rs`).
+//!   `session/withholding.rs` decides whose answers are withheld.
 #![deny(unreachable_pub)]
 
 pub mod address;
