@@ -3,8 +3,8 @@
 use dynamo_explain::narrative;
 use dynamo_explain::narrative::Row;
 use dynamo_explain::narrative::summary;
-use dynamo_explain::review::Review;
 use dynamo_explain::phrases::shares::automatic_scale;
+use dynamo_explain::review::Review;
 use dynamo_sim::trace::idle::idle;
 use dynamo_sim::trace::loads::has_workload;
 

@@ -40,7 +40,7 @@ pub struct Row {
     pub name: String,
     /// What happened.
     pub sentences: Vec<String>,
-    /// The author's caption, if any.
+    /// What an author has noted about the step, if anything.
     pub note: String,
     /// Whether something failed, was wrong or was rejected.
     pub is_flagged: bool,
@@ -121,7 +121,7 @@ pub fn tell(run: &mut Run) -> Narrative {
     let mut changes = Changes::new(ordered);
     for (index, step) in steps.iter().enumerate() {
         // One step can span several changes, each of which ends at its own time.
-        let mut has_several_changes = false;
+        let mut has_completed_a_change = false;
         while let Some(moment) = updates.next_if(|moment| *moment < step.end) {
             cursor.seek(run, moment);
             let completed = changes.complete_before_others(cursor.view());
@@ -130,12 +130,12 @@ pub fn tell(run: &mut Run) -> Narrative {
                 rows.extend(transfer_row(cursor.view(), &transfers));
                 rows.extend(ring.row(cursor.view()));
                 rows.extend(completed);
-                has_several_changes = true;
+                has_completed_a_change = true;
             }
         }
         cursor.seek(run, step.end);
         let view = cursor.view();
-        if has_several_changes {
+        if has_completed_a_change {
             rows.extend(transfer_row(view, &reading.take_transfers(index, step.end)));
         }
         let teller = Teller {
@@ -149,11 +149,12 @@ pub fn tell(run: &mut Run) -> Narrative {
         let mut told = teller.step(step, reading.in_steps.get(&index).map_or(&[], Vec::as_slice));
         if let Some(row) = told.first_mut() {
             // Only the note on an automatic step needs a search through the earlier ones.
+            // Given only this step, `Note::of` skips that search.
             let needs_search = step.commands.is_empty() && noted_kinds.contains(&step.kind);
             row.note =
                 Note::of(run, if needs_search { steps } else { slice::from_ref(step) }, step).text;
             if step.kind == StepKind::Rebalance {
-                ring.follow(view, row);
+                ring.tell_moved_keys(view, row);
             }
             let completed = changes.follow(view, step, steps.get(index + 1), row);
             if row.sentences.is_empty() && !row.note.is_empty() {
@@ -224,7 +225,7 @@ impl<'a> ToldRing<'a> {
     }
 
     /// Adds what has changed to a row.
-    fn follow(&mut self, view: &View, row: &mut Row) {
+    fn tell_moved_keys(&mut self, view: &View, row: &mut Row) {
         for (key, told) in &mut self.primaries {
             let now = view.primaries(key);
             if now != *told {
@@ -237,7 +238,7 @@ impl<'a> ToldRing<'a> {
     /// A row of its own for what has changed.
     fn row(&mut self, view: &View) -> Option<Row> {
         let mut row = Row::new(view.moment, "new ring");
-        self.follow(view, &mut row);
+        self.tell_moved_keys(view, &mut row);
         (!row.sentences.is_empty()).then_some(row)
     }
 }

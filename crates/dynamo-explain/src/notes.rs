@@ -10,7 +10,7 @@ use dynamo_sim::{View, english};
 use crate::claims::Words;
 use crate::phrases::conflicts;
 
-/// A sentence about the causes of a result.
+/// One or two sentences about the causes of a result.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Note {
     /// Its text, without the last full stop.
@@ -37,8 +37,10 @@ pub fn notes(
     let wording = Wording { trace, view, version };
     let mut notes: Vec<Note> = Vec::new();
     for cause in causes.iter().filter(|cause| !is_implied(cause, causes)) {
+        // Several causes can share their words. Only these two are told each time that they occur.
         let may_repeat = matches!(cause, Cause::Unhinted { .. } | Cause::RandomLoss { .. });
         for text in wording.sentences(cause) {
+            // A lost hint continues the note about the fallback that held it.
             if let (Cause::HintLost { .. }, Some(last)) = (cause, notes.last_mut()) {
                 last.text = format!("{}. {text}", last.text);
                 last.is_about_quorums = false;
@@ -66,7 +68,7 @@ struct Wording<'a> {
 impl Wording<'_> {
     /// What is said about a cause, without full stops. Most causes have one sentence.
     fn sentences(&self, cause: &Cause) -> Vec<String> {
-        const APART: &str = "so the two quorums need not overlap";
+        const NEED_NOT_OVERLAP: &str = "so the two quorums need not overlap";
         let version = self.version;
         let name = |node: &NodeId| self.view.name(*node);
         let sentence = match cause {
@@ -74,7 +76,7 @@ impl Wording<'_> {
                 format!(
                     "{version} was acknowledged by {writers}, but the get used the responses \
                          of {readers}",
-                    version = self.opening(*put),
+                    version = self.capitalized_version(*put),
                     writers = self.nodes(writers),
                     readers = self.nodes(readers)
                 )
@@ -82,11 +84,11 @@ impl Wording<'_> {
             Cause::RingChanged => "The write and the read used different preference lists".into(),
             Cause::Small { r, w, n, is_local: false } => format!(
                 "With R = {r}, W = {w} and N = \
-                {n}, R + W ≤ N, so the two quorums need not overlap"
+                {n}, R + W ≤ N, {NEED_NOT_OVERLAP}"
             ),
             Cause::Small { r, w, n, is_local: true } => {
                 format!(
-                    "R = {r} and W = {w} do not exceed the zone’s {n} replicas together, {APART}"
+                    "R = {r} and W = {w} do not exceed the zone’s {n} replicas together, {NEED_NOT_OVERLAP}"
                 )
             }
             Cause::Zones => "A local quorum does not wait for replicas in other zones".into(),
@@ -105,16 +107,19 @@ impl Wording<'_> {
                 version(*put)
             ),
             Cause::Removed(node) => {
-                format!("{} was removed without transferring its data, {APART}", name(node))
+                format!(
+                    "{} was removed without transferring its data, {NEED_NOT_OVERLAP}",
+                    name(node)
+                )
             }
-            Cause::Resized(n) => format!("N changed to {n}, {APART}"),
+            Cause::Resized(n) => format!("N changed to {n}, {NEED_NOT_OVERLAP}"),
             Cause::FormerMember(node) => {
-                format!("{} took part although it was not a member, {APART}", name(node))
+                format!("{} took part although it was not a member, {NEED_NOT_OVERLAP}", name(node))
             }
             Cause::Unconfirmed(put) => format!(
                 "{} had not been confirmed, so one get can find it and the next can miss it. Quorums \
                  overlap only for confirmed puts: even R + W > N is not linearizable",
-                self.opening(*put)
+                self.capitalized_version(*put)
             ),
             Cause::DiskLost { put, node, is_fence: true, .. } => {
                 format!(
@@ -173,7 +178,7 @@ impl Wording<'_> {
             Cause::Twice { put, first, second } => format!(
                 "{} was coordinated twice, by {} and by {}. The delete replaced only one of the two \
                  versions",
-                self.opening(*put),
+                self.capitalized_version(*put),
                 name(first),
                 name(second)
             ),
@@ -181,14 +186,14 @@ impl Wording<'_> {
                 format!(
                     "{} was garbage-collected after gc-grace={grace}, while a copy of {} \
                          still existed",
-                    self.opening(*delete),
+                    self.capitalized_version(*delete),
                     version(*put)
                 )
             }
             Cause::Collected { put, delete, grace: None } => {
                 format!(
                     "{} was garbage-collected, so nothing supersedes an old copy of {}",
-                    self.opening(*delete),
+                    self.capitalized_version(*delete),
                     version(*put)
                 )
             }
@@ -218,13 +223,13 @@ impl Wording<'_> {
             }
             Cause::Concurrent { put, rival, why } => format!(
                 "{} is concurrent with {}: {}",
-                self.opening(*put),
+                self.capitalized_version(*put),
                 version(*rival),
                 self.conflict(*put, *why)
             ),
             Cause::StaleCopy { put, successor } => format!(
                 "{} is a stale copy that {} has replaced",
-                self.opening(*put),
+                self.capitalized_version(*put),
                 version(*successor)
             ),
             Cause::Fallbacks { put, fallbacks } => format!(
@@ -287,7 +292,7 @@ impl Wording<'_> {
     }
 
     /// The version of a put at the beginning of a sentence.
-    fn opening(&self, put: RequestId) -> String {
+    fn capitalized_version(&self, put: RequestId) -> String {
         english::capitalized(&(self.version)(put))
     }
 

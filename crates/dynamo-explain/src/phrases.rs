@@ -1,4 +1,4 @@
-//! Names and short descriptions that pictures and steps are worded with. `words` publishes them.
+//! Names and short descriptions that pictures and steps are worded with.
 
 pub mod beliefs;
 mod checks;

@@ -111,6 +111,7 @@ fn option(line: &str) -> Result<ViewOption, String> {
         ("messages", "") => ViewOption::Tab(Tab::Messages),
         ("chart", "hashing") => ViewOption::Tab(Tab::Load),
         ("chart", "latency") => ViewOption::Tab(Tab::Traffic),
+        // Merkle is a tab, and no `Mode`.
         ("mode", "merkle") => ViewOption::Tab(Tab::Merkle),
         ("mode", _) if let Some(mode) = Mode::named(&value) => ViewOption::Mode(mode),
         ("clocks", _) if let Some((left, right)) = value.split_once(" vs ") => {

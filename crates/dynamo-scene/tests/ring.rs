@@ -3,9 +3,9 @@
 use std::f64::consts::TAU;
 
 use dynamo_analysis::gossip;
+use dynamo_analysis::requests::trail::Trail;
 use dynamo_core::Fact;
 use dynamo_core::NodeId;
-use dynamo_analysis::requests::trail::Trail;
 use dynamo_scene::layout::{BAND, CENTRE};
 use dynamo_scene::palette::node_class;
 use dynamo_scene::shape::{Item, Point, Shape};

@@ -96,7 +96,7 @@ pub struct Session {
 /// The parts of a session that it lends for reading.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Parts {
-    /// They survive every action, and the workspace stores them.
+    /// Undo leaves them alone, and the workspace stores them.
     pub(crate) reminders: Reminders,
     /// What is being presented.
     pub presentation: Presentation,
@@ -118,7 +118,7 @@ impl Deref for Session {
     }
 }
 
-/// What survives every action.
+/// What Undo leaves alone, and what another run does not replace.
 #[derive(Clone, Debug, Default, PartialEq)]
 struct User {
     grades: Gradebook,
@@ -176,7 +176,7 @@ pub struct Notice {
 impl Session {
     /// The state after an action. If that is refused, a notice says why.
     pub fn reduce(&self, action: impl Into<Action>) -> Session {
-        let (next, _) = self.after(action.into());
+        let (next, _) = self.reduce_with_outcome(action.into());
         next
     }
 
@@ -186,29 +186,29 @@ impl Session {
     ///
     /// Why the action is refused.
     pub fn try_reduce(&self, action: impl Into<Action>) -> Result<Session, String> {
-        let (next, outcome) = self.after(action.into());
+        let (next, outcome) = self.reduce_with_outcome(action.into());
         outcome.map(|()| next)
     }
 
     /// The reducer: the next state, and whether the action has applied.
-    fn after(&self, mut action: Action) -> (Session, Result<(), String>) {
+    fn reduce_with_outcome(&self, mut action: Action) -> (Session, Result<(), String>) {
         let may_leave_slide = self.is_lecture() && action.may_leave_slide();
-        let again = may_leave_slide.then(|| action.clone());
+        let retry_after_lecture = may_leave_slide.then(|| action.clone());
         let keeps_layers = action.keeps_layers();
 
         let mut next = self.interrupted(action.interrupts());
         if action.is_control() {
-            action = next.in_replay(action);
+            action = next.redirect_or_close_replay(action);
         }
         let outcome = next.try_attempt(|next| next.apply(action));
 
-        if let Some(action) = again
+        if let Some(action) = retry_after_lecture
             && next.has_left_lecture(self)
         {
             // The lesson is put aside as its reader has left it, without the presented solution.
             let mut ended = self.interrupted(Interrupts::Playback);
             ended.end_lecture();
-            return ended.finish(self).after(action);
+            return ended.finish(self).reduce_with_outcome(action);
         }
         next = next.finish(self);
         if keeps_layers {

@@ -5,8 +5,8 @@ use std::rc::Rc;
 
 use dynamo_analysis::condition::settling;
 use dynamo_analysis::replicas::{ReplicaStatus, rows};
-use dynamo_core::NodeId;
 use dynamo_analysis::requests::latest_request;
+use dynamo_core::NodeId;
 use dynamo_lessons::Tab;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::session::{Action, Clock, Playback, Select, Session};

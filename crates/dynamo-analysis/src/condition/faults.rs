@@ -95,8 +95,8 @@ pub fn harms_other_nodes(kind: FaultKind) -> bool {
     symptoms(kind).spreads
 }
 
-/// Why one node cannot have another store something. The sender may be the receiver, and a held
-/// link counts as a partition.
+/// Why one node cannot have another store something. The sender may be the receiver, and its own
+/// faults are ignored. Ties go by `FaultKind::ALL`, so a held link counts as a partition.
 pub fn write_obstacle(view: &View, from: NodeId, to: NodeId) -> Option<FaultKind> {
     let receiver = view.nodes.get(&to)?;
     let is_separated = from != to && !reach::are_linked(&view.links, from.into(), to.into());
@@ -108,7 +108,7 @@ pub fn write_obstacle(view: &View, from: NodeId, to: NodeId) -> Option<FaultKind
     FaultKind::ALL.into_iter().filter(is_in_the_way).min_by_key(|kind| symptoms(*kind).barrier)
 }
 
-/// Whether a node of the ring or a link is out of service.
+/// Whether a link is cut or held, or a member is down, paused or full.
 pub(crate) fn has_outage(view: &View) -> bool {
     let mut members = view.ring.members().iter().map(|member| member.node);
     !reach::are_all_open(&view.links)

@@ -1,12 +1,12 @@
-//! The words for each kind of fault, in every place that names it.
+//! The stock phrases for each kind of fault.
 
 use dynamo_sim::script::{Cut, FaultKind, MessageFault};
 use dynamo_sim::view::NodeView;
-use dynamo_sim::{Command, View};
+use dynamo_sim::{Command, View, english};
 
 use crate::steps::blocked_links;
 
-/// All that is said of one kind of fault.
+/// The phrases for one kind of fault.
 pub struct FaultWords {
     /// In the status. A fault that no command ends is not listed there.
     pub status: Option<StatusWords>,
@@ -32,7 +32,7 @@ pub struct Forms {
 impl Forms {
     /// The form for so many things.
     pub fn for_count(self, count: usize) -> &'static str {
-        if count > 1 { self.several } else { self.one }
+        english::form(count, self.one, self.several)
     }
 }
 

@@ -105,7 +105,7 @@ impl Action {
     }
 
     /// Whether it is a control of the run, to which a replay or a slide gives a meaning of its own.
-    /// Edits, and what the page does by itself, leave both open.
+    /// The subjects listed here leave both open.
     pub(super) fn is_control(&self) -> bool {
         !matches!(
             self,

@@ -81,7 +81,7 @@ impl Session {
     }
 
     /// What an action means while a replay is open. Most actions close it, and then apply.
-    pub(super) fn in_replay(&mut self, action: Action) -> Action {
+    pub(super) fn redirect_or_close_replay(&mut self, action: Action) -> Action {
         use Playback::{Advance, Page, Step};
         if self.pending.replay.is_none() {
             return action;

@@ -2,10 +2,10 @@
 
 use dynamo_explain::phrases::FaultWords;
 use dynamo_explain::phrases::Names;
+use dynamo_explain::phrases::text::instant;
 use dynamo_sim::script::Cut;
 use dynamo_sim::script::FaultKind;
 use dynamo_sim::script::Trigger;
-use dynamo_explain::phrases::text::instant;
 use dynamo_sim::{Command, Script, english};
 
 /// One fault from its start to its end, by the indices of its lines.
