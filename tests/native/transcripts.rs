@@ -20,7 +20,7 @@ fn every_transcript_is_what_its_script_does_today() {
 #[test]
 fn every_example_without_a_workload_has_a_transcript() {
     let transcripts = transcripts();
-    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../crates/dynamo-session/src/tour/famous");
+    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../crates/dynamo-session/src/tour/examples");
     for file in std::fs::read_dir(folder).expect("the examples") {
         let script = std::fs::read_to_string(file.expect("a file").path()).expect("a script");
         let has_transcript = transcripts.iter().any(|it| it.text.starts_with(&script));

@@ -71,7 +71,8 @@ impl Causality {
 /// For every actor, how many of its events are known, without gaps (paper 4.4).
 ///
 /// ```
-/// use dynamo_core::{Actor, Causality, NodeId, VectorClock};
+/// use dynamo_core::NodeId;
+/// use dynamo_core::clock::{Actor, Causality, VectorClock};
 ///
 /// let [x, y] = [1, 2].map(|node| Actor::named(NodeId(node)));
 /// let older = VectorClock::from_iter([(x, 2)]);
@@ -157,7 +158,8 @@ pub(crate) type Times = Map<Actor, LocalTime>;
 /// gaps, the dot cloud.
 ///
 /// ```
-/// use dynamo_core::{Actor, CausalContext, Dot, NodeId};
+/// use dynamo_core::NodeId;
+/// use dynamo_core::clock::{Actor, CausalContext, Dot};
 ///
 /// let actor = Actor::named(NodeId(1));
 /// let dot = |counter| Dot { actor, counter };

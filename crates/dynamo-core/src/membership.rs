@@ -54,7 +54,8 @@ use crate::work;
 ///    over.
 ///
 /// ```
-/// use dynamo_core::{Change, LocalTime, Member, Membership, NodeId, Ring, Shared, Strategy};
+/// use dynamo_core::membership::Membership;
+/// use dynamo_core::{Change, LocalTime, Member, NodeId, Ring, Shared, Strategy};
 ///
 /// let founders: Vec<Member> = (1..=3).map(|node| NodeId(node).into()).collect();
 /// let ring = Ring::new(&founders, Strategy::EqualShares { partitions: 64 })?;

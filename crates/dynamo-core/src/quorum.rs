@@ -174,18 +174,6 @@ pub(crate) struct Responder {
 /// Counts the answers to one request. An answer counts for a place of the preference list, and a
 /// place is named by its primary. So a repeated answer counts once, and so do a primary and its
 /// fallback.
-///
-/// ```
-/// use dynamo_core::quorum::{Demand, Responder, Standing, Tally};
-/// use dynamo_core::{NodeId, NotFound, Strictness};
-///
-/// let (n1, n2, n4) = (NodeId(1), NodeId(2), NodeId(4));
-/// let demand = Demand { needed: 2, strictness: Strictness::Sloppy, not_found: NotFound::Counts };
-/// let mut tally = Tally::new(demand, 3);
-/// assert_eq!(tally.answered(Responder { node: n1, place: n1 }), Standing::Waiting);
-/// // n4 is the fallback of n2.
-/// assert_eq!(tally.answered(Responder { node: n4, place: n2 }), Standing::Met);
-/// ```
 #[derive(Clone, Debug)]
 pub(crate) struct Tally {
     demand: Demand,
@@ -425,5 +413,16 @@ mod tests {
             assert_eq!(tally.standing(), Standing::Impossible, "n{full} has it");
             assert_eq!(tally.shortfall(), (1, 2));
         }
+    }
+
+    #[test]
+    fn a_fallback_counts_for_the_slot_of_its_primary() {
+        let (n1, n2, n4) = (NodeId(1), NodeId(2), NodeId(4));
+        let demand =
+            Demand { needed: 2, strictness: Strictness::Sloppy, not_found: NotFound::Counts };
+        let mut tally = Tally::new(demand, 3);
+        assert_eq!(tally.answered(Responder { node: n1, place: n1 }), Standing::Waiting);
+        // n4 is the fallback of n2.
+        assert_eq!(tally.answered(Responder { node: n4, place: n2 }), Standing::Met);
     }
 }

@@ -80,9 +80,8 @@ impl Sibling {
 /// have happened to it. Cheap to clone.
 ///
 /// ```
-/// use dynamo_core::{
-///     Actor, CausalContext, ClientId, Dot, NodeId, RequestId, Sibling, Value, Versions,
-/// };
+/// use dynamo_core::clock::{Actor, CausalContext, Dot};
+/// use dynamo_core::{ClientId, NodeId, RequestId, Sibling, Value, Versions};
 ///
 /// let dot = |node| Dot { actor: Actor::named(NodeId(node)), counter: 1 };
 /// let sibling = |text, operation| -> Result<Sibling, dynamo_core::id::TooLong> {

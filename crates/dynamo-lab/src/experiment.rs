@@ -1,7 +1,7 @@
 //! A question that many runs answer: a run text, and what varies in it.
 //!
 //! ```
-//! use dynamo_lab::{Axis, Experiment};
+//! use dynamo_lab::experiment::{Axis, Experiment};
 //!
 //! let run = "dynamo 1\nsetup nodes=5\nat 0s c1 put cart milk\nuntil 1s\n".parse()?;
 //! let axes: Vec<Axis> = vec!["r=1..3".parse()?, "w=1,2".parse()?];

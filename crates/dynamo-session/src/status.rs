@@ -103,7 +103,7 @@ impl Damage {
     /// Surveys all disks. Versions of the `focus` are named by their letters, and `client` is the
     /// one that would get a stale key.
     pub fn of(run: &SharedRun, view: &View, focus: Option<&Key>, client: ClientId) -> Damage {
-        let survey = Survey::of(&run.index().chronicle, view);
+        let survey = Survey::of(&run.index().chronicle.tombstones, view);
         let mut problems = stale::handoffs(view, &survey);
         problems.extend(stale::replicas(run, view, &survey, focus, client));
         problems.extend(leftovers::all(run, view, &survey, focus, client));

@@ -46,6 +46,7 @@ mod steps;
 mod stops;
 mod story;
 mod textbook;
+mod timeouts;
 mod topics;
 mod tour;
 mod turns;

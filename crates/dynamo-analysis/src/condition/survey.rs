@@ -4,8 +4,7 @@ use dynamo_core::{Key, NodeId, RequestId, Store};
 use dynamo_sim::script::FaultKind;
 use dynamo_sim::{View, reach};
 
-use super::{Copies, Stored, is_affected};
-use crate::overview::Chronicle;
+use super::{Copies, Stored, Tombstones, is_affected};
 
 /// A primary replica that is out of date.
 pub struct Gap<'a> {
@@ -43,12 +42,12 @@ pub struct Survey<'a> {
 }
 
 impl<'a> Survey<'a> {
-    /// Surveys a view of the run that the chronicle has read.
-    pub fn of(chronicle: &Chronicle, view: &'a View) -> Survey<'a> {
+    /// Surveys a view of the run whose tombstones these are.
+    pub fn of(tombstones: &Tombstones, view: &'a View) -> Survey<'a> {
         let keys: Vec<&Key> = view.minted.keys().collect();
         let mut survey = Survey::default();
         let has_changed = view.nodes.values().any(|node| node.membership.is_some());
-        for copies in Copies::of_all(view, &keys, &chronicle.tombstones) {
+        for copies in Copies::of_all(view, &keys, tombstones) {
             for (_, sibling) in copies.everywhere().siblings().filter(|(_, it)| it.value.is_some())
             {
                 let put = sibling.request;

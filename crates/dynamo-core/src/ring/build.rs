@@ -121,7 +121,8 @@ impl Ring {
     }
 
     /// The next ring: the same members and partitions with another N.
-    pub(crate) fn with_replicas(&self, n: u8) -> Self {
+    #[doc(hidden)]
+    pub fn with_replicas(&self, n: u8) -> Self {
         let epoch = self.epoch.saturating_add(1);
         Ring { epoch, replicas: Some(n), search: Spent(0), ..self.clone() }
     }

@@ -1,8 +1,5 @@
 //! Turns typed form fields into commands, or into error messages.
 
-#[cfg(test)]
-mod timeout_tests;
-
 use dynamo_core::{Change, Key, NodeId, Value};
 use dynamo_sim::script::{
     ContextChoice, FIELDS, OperationCommand, OperationKind, Setting, half_width,

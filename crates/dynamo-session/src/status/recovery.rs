@@ -88,7 +88,7 @@ impl Trial {
 
     /// Starts anti-entropy on one stale node, which may also repair the others.
     fn repair(&mut self, view: &View) -> bool {
-        let gaps = Survey::of(&self.run.index().chronicle, view).gaps;
+        let gaps = Survey::of(&self.run.index().chronicle.tombstones, view).gaps;
         gaps.iter().any(|gap| gap.has_source && self.give(Command::Repair(gap.node)))
     }
 

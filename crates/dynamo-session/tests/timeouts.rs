@@ -4,8 +4,8 @@ use dynamo_analysis::timeouts::misfit;
 use dynamo_core::Fact;
 use dynamo_sim::{Run, Script, Setup, TraceEvent};
 
-use crate::commands::forms;
-use crate::tour::chapter;
+use dynamo_session::commands::forms;
+use dynamo_session::tour::chapter;
 
 /// Whether a healthy cluster suspects a node, or a request fails.
 fn times_out(setup: &Setup) -> bool {
