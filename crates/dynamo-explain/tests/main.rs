@@ -3,3 +3,4 @@
 mod models;
 mod notation;
 mod why;
+mod wrong_results;

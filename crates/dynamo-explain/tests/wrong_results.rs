@@ -1,0 +1,28 @@
+//! The opening of "Why?" and the notes for a wrong result, which the page and the CLI share.
+
+use dynamo_explain::narrative;
+use dynamo_explain::review::Review;
+
+/// What is said about the last wrong result of a textbook cluster. ` / ` separates lines.
+fn why(lines: &str) -> String {
+    let script = format!("setup textbook {}", lines.replace("/ ", "\n"));
+    let (mut run, _) = Review::play(script.parse().expect("a script"));
+    let rows = narrative::tell(&mut run).rows;
+    rows.iter().rfind(|row| row.is_flagged).expect("a wrong result").sentences.join(" ")
+}
+
+#[track_caller]
+fn assert_says(text: &str, part: &str) {
+    assert!(text.contains(part), "“{part}” is not in: {text}");
+}
+
+#[test]
+fn an_opening_about_the_network_begins_with_a_capital() {
+    let requests = "at 0s c1.1 put basket milk via n1 / at 15ms c2.1 get basket via n3";
+    for (fault, opening) in [
+        ("delay write c1.1 n1 n3 by 1s", "A message was delayed. So c2’s get missed A"),
+        ("link n1 to n3 latency=constant-1s", "A link was degraded. So c2’s get missed A"),
+    ] {
+        assert_says(&why(&format!("r=1 w=1 / at 0s {fault} / {requests}")), opening);
+    }
+}
