@@ -1,5 +1,7 @@
 //! The causes of a diagnosis as sentences.
 
+use std::collections::BTreeSet;
+
 use dynamo_analysis::account::{Account, Failure};
 use dynamo_check::diagnosis::{Cause, Conflict};
 use dynamo_core::ring::Replica;
@@ -34,9 +36,10 @@ pub fn notes(
     causes: &[Cause],
     version: &dyn Fn(RequestId) -> String,
 ) -> Vec<Note> {
-    let wording = Wording { trace, view, version };
+    let told: Vec<&Cause> = causes.iter().filter(|cause| !is_implied(cause, causes)).collect();
+    let wording = Wording { trace, view, version, causes: &told };
     let mut notes: Vec<Note> = Vec::new();
-    for cause in causes.iter().filter(|cause| !is_implied(cause, causes)) {
+    for &cause in &told {
         // Several causes can share their words. Only these two are told each time that they occur.
         let may_repeat = matches!(cause, Cause::Unhinted { .. } | Cause::RandomLoss { .. });
         for text in wording.sentences(cause) {
@@ -63,6 +66,8 @@ struct Wording<'a> {
     trace: &'a Trace,
     view: &'a View,
     version: &'a dyn Fn(RequestId) -> String,
+    /// All causes that get a note.
+    causes: &'a [&'a Cause],
 }
 
 impl Wording<'_> {
@@ -137,15 +142,7 @@ impl Wording<'_> {
             }
             Cause::DiskLost { put, node, is_unflushed, .. }
             | Cause::CopyLost { put, node, is_unflushed } => {
-                if *is_unflushed {
-                    format!(
-                        "{} crashed before it flushed {} to its disk",
-                        name(node),
-                        version(*put)
-                    )
-                } else {
-                    format!("A disk fault removed {} from {}", version(*put), name(node))
-                }
+                self.lost_copies(*put, *node, *is_unflushed)
             }
             Cause::SuccessorLost { put, node, .. } => {
                 format!("{} lost the version that had replaced {}", name(node), version(*put))
@@ -267,6 +264,33 @@ impl Wording<'_> {
             }
         };
         vec![sentence]
+    }
+
+    /// One sentence for a node that lost a put, and for all others that lost it in the same way.
+    fn lost_copies(&self, put: RequestId, node: NodeId, is_unflushed: bool) -> String {
+        let mut nodes = BTreeSet::from([node]);
+        for cause in self.causes {
+            if let Cause::DiskLost {
+                put: other_put,
+                node: other_node,
+                is_unflushed: is_other_unflushed,
+                is_fence: false,
+                ..
+            } = **cause
+                && other_put == put
+                && is_other_unflushed == is_unflushed
+            {
+                nodes.insert(other_node);
+            }
+        }
+        let names = english::listed(&Vec::from_iter(nodes.iter().map(|id| self.view.name(*id))));
+        let version = (self.version)(put);
+        match (is_unflushed, nodes.len()) {
+            (true, 1) => format!("{names} crashed before it flushed {version} to its disk"),
+            (true, _) => format!("{names} crashed before they flushed {version} to their disks"),
+            (false, 1) => format!("A disk fault removed {version} from {names}"),
+            (false, _) => format!("Disk faults removed {version} from {names}"),
+        }
     }
 
     /// The faults that a request met, and then all that went wrong.

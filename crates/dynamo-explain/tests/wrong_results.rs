@@ -26,3 +26,13 @@ fn an_opening_about_the_network_begins_with_a_capital() {
         assert_says(&why(&format!("r=1 w=1 / at 0s {fault} / {requests}")), opening);
     }
 }
+
+const TWO_WIPES: &str =
+    "seed=2 / put basket milk w=3 / wipe n1 n2 / restart n1 n2 / get basket via n1";
+
+#[test]
+fn every_responder_that_lost_the_write_is_named() {
+    let text = why(TWO_WIPES);
+    assert_says(&text, "Disk faults removed version A from n1 and n2.");
+    assert_eq!(text.matches("removed").count(), 1, "{text}");
+}

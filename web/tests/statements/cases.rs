@@ -188,7 +188,7 @@ const CASES: &[Case] = &[
         "!": "Most requests",
     ),
     case!("a-lost-write-buffer",
-        "why": "n1 crashed before it flushed version A to its disk",
+        "why": "n1 and n3 crashed before they flushed version A to their disks",
         "!": "disk fault",
     ),
     case!("a-crash-and-a-pause",

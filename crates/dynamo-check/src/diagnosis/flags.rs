@@ -8,7 +8,7 @@ use dynamo_sim::{Moment, TraceEvent};
 use super::evidence::stores;
 use super::{Cause, Inquiry};
 use crate::audit::{Anomaly, Flag};
-use crate::causes::{Evidence, Gap, Reason, Revival, ring_change};
+use crate::causes::{Evidence, Gap, Reason, Revival, ring_change, source_of};
 use crate::oracle::StoreCause;
 
 impl Inquiry<'_> {
@@ -36,7 +36,7 @@ impl Inquiry<'_> {
             let taken = self.known.losses.taken(flag.write, &self.known.oracle);
             let last = taken.iter().find(|(_, it)| it.at == loss.event);
             if self.view.settings.config.versions != Versioning::Dotted
-                && last.is_some_and(|(_, it)| self.is_harmless(super::source_of(*it, self.known)))
+                && last.is_some_and(|(_, it)| self.is_harmless(source_of(*it, self.known)))
                 && Evidence::discarded(flag.write, self.known).is_some()
             {
                 return self.overwritten(flag.write);
@@ -56,7 +56,7 @@ impl Inquiry<'_> {
             && !writers.is_empty()
             && !readers.is_empty()
         {
-            self.state(Cause::Quorums { put, writers, readers });
+            self.state(Cause::Quorums { put, writers, readers: readers.clone() });
         }
         if self.run.view_at(Moment::at(flag.acknowledged)).primaries(&flag.key)
             != self.view.primaries(&flag.key)
@@ -80,6 +80,7 @@ impl Inquiry<'_> {
         };
         // The quorums did overlap, so what matters is why this node no longer had the put.
         if self.lost_on_disks(put, Some(shared.node)) {
+            self.lost_for_readers(put, &readers);
             return;
         }
         if let Some(at) = self.handoff(flag, shared) {
@@ -95,6 +96,24 @@ impl Inquiry<'_> {
             };
             self.cite(put, evidence.filter(|it| !is_about_overlap(it)));
         }
+    }
+
+    /// States the faults that took a put from the nodes that a get used. Returns whether there are
+    /// any.
+    fn lost_for_readers(&mut self, put: RequestId, readers: &[Replica]) -> bool {
+        let is_reader = |node: NodeId| readers.iter().any(|reader| reader.node == node);
+        let mut has_loss = false;
+        for (_, loss) in self.known.losses.taken(put, &self.known.oracle) {
+            if !is_reader(loss.node) || self.is_harmless(source_of(loss, self.known)) {
+                continue;
+            }
+            has_loss = true;
+            let cause = self.disk_lost(put, loss, false);
+            if !self.causes.contains(&cause) {
+                self.state(cause);
+            }
+        }
+        has_loss
     }
 
     /// States that a fault destroyed the hint for a replica that the read used.
