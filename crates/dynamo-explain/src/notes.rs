@@ -43,11 +43,7 @@ pub fn notes(
         // Several causes can share their words. Only these two are told each time that they occur.
         let may_repeat = matches!(cause, Cause::Unhinted { .. } | Cause::RandomLoss { .. });
         for text in wording.sentences(cause) {
-            // A lost hint continues the note about the fallback that held it.
-            if let (Cause::HintLost { .. }, Some(last)) = (cause, notes.last_mut()) {
-                last.text = format!("{}. {text}", last.text);
-                last.is_about_quorums = false;
-            } else if may_repeat || notes.iter().all(|note| note.text != text) {
+            if may_repeat || notes.iter().all(|note| note.text != text) {
                 let is_about_quorums = matches!(cause, Cause::Quorums { .. } | Cause::Sloppy);
                 notes.push(Note { text, is_about_quorums });
             }
@@ -56,10 +52,16 @@ pub fn notes(
     notes
 }
 
-/// The rule of last write wins needs no note beside the one that names the winner.
+/// Whether another cause says the same more exactly.
 fn is_implied(cause: &Cause, all: &[Cause]) -> bool {
-    let Cause::LastWriteWins(lost) = cause else { return false };
-    all.iter().any(|other| matches!(other, Cause::Discarded { put, .. } if put == lost))
+    all.iter().any(|other| match (cause, other) {
+        (Cause::LastWriteWins(lost), Cause::Discarded { put, .. }) => put == lost,
+        (
+            Cause::DiskLost { node, is_fence: false, is_unflushed: false, .. },
+            Cause::HintLost { holder, .. },
+        ) => node == holder,
+        _ => false,
+    })
 }
 
 struct Wording<'a> {

@@ -36,3 +36,35 @@ fn every_responder_that_lost_the_write_is_named() {
     assert_says(&text, "Disk faults removed version A from n1 and n2.");
     assert_eq!(text.matches("removed").count(), 1, "{text}");
 }
+
+#[test]
+fn an_opening_says_how_lost_data_reached_the_get() {
+    assert_says(
+        &why(TWO_WIPES),
+        "n1 and n2 lost data. So c1’s get missed A: n1 and n2 responded after losing A.",
+    );
+}
+
+#[test]
+fn a_lost_hint_is_named_once_and_with_r() {
+    let text = why(
+        "/ put basket milk / crash n3 / put basket tea via n1 / wipe n4 / restart n4 / restart n3 \
+         / get basket via n3 r=1",
+    );
+    assert_says(
+        &text,
+        "So c1’s get missed B: the hint for n3 was lost, and R = 1 let the get wait only for n3.",
+    );
+    assert_says(&text, "The hint for n3 was lost from the disk of n4. With R = 1, W = 2");
+    assert!(!text.contains("removed"), "{text}");
+}
+
+#[test]
+fn a_loss_that_the_get_did_not_feel_is_no_cause() {
+    let text = why(
+        "nodes=3 hinted-handoff=off / put basket milk / crash n3 / put basket tea via n1 / wipe n2 \
+         / restart n2 n3 / get basket via n3 r=1",
+    );
+    assert_says(&text, "So c1’s get missed B: the quorums shared no node");
+    assert!(!text.contains("removed"), "{text}");
+}

@@ -33,15 +33,23 @@ pub(crate) enum Gap {
 
 /// Why a get may miss a put. None if it must find it.
 pub(crate) fn gap(put: RequestId, get: &Started, known: &Known) -> Option<Gap> {
-    let Known { oracle, losses, transitions, requests, .. } = known;
-    let began = requests.began(get.request);
-    let has_outsider = |request| requests.get(request).is_some_and(|it| it.outsider.is_some());
-    if has_outsider(get.request) {
+    if has_outsider(get.request, known) {
         return Some(Gap::FormerMember);
     }
-    if losses.disk_fault(put, began).is_some() {
+    if known.losses.disk_fault(put, known.requests.began(get.request)).is_some() {
         return Some(Gap::DiskFault);
     }
+    gap_of_quorums(put, get, known)
+}
+
+fn has_outsider(request: RequestId, known: &Known) -> bool {
+    known.requests.get(request).is_some_and(|it| it.outsider.is_some())
+}
+
+/// Why a get may miss a put even if no disk has lost it.
+fn gap_of_quorums(put: RequestId, get: &Started, known: &Known) -> Option<Gap> {
+    let Known { oracle, losses, transitions, requests, .. } = known;
+    let began = requests.began(get.request);
     let is_acknowledged = oracle.puts.acknowledged(put).is_some_and(|it| it < began);
     let Some(write) = oracle.operation(put).filter(|_| is_acknowledged) else {
         return Some(Gap::Unacknowledged);
@@ -60,8 +68,8 @@ pub(crate) fn gap(put: RequestId, get: &Started, known: &Known) -> Option<Gap> {
         let (replicas, dropped) = transitions.local_replicas_since(since, &get.key, zone);
         // Transfers restore the overlap as long as one replica of the write remains.
         let remaining = had.min(replicas).saturating_sub(dropped);
-        let survives =
-            usize::from(remaining) > transitions.removals_since(since).len() && !has_outsider(put);
+        let survives = usize::from(remaining) > transitions.removals_since(since).len()
+            && !has_outsider(put, known);
         return match counted > replicas {
             true => (!survives).then_some(Gap::Removal),
             false => Some(Gap::Small(replicas)),
@@ -146,13 +154,19 @@ impl Evidence {
             Reason::Replaced(_) => known.oracle.nodes_with(put, &get.key).is_empty(),
             _ => true,
         };
-        discarded.filter(is_certain).or_else(|| Evidence::gap(put, get, known)).or(discarded)
+        let of_gap = || Evidence::of_gap(gap(put, get, known)?, put, get, known);
+        discarded.filter(is_certain).or_else(of_gap).or(discarded)
     }
 
-    /// Why the quorums of a put and a get need not share a replica.
-    fn gap(put: RequestId, get: &Started, known: &Known) -> Option<Self> {
+    /// Why the quorums of a put and a get need not share a node, whatever the disks have lost.
+    pub(crate) fn disjoint_quorums(put: RequestId, get: &Started, known: &Known) -> Option<Self> {
+        Evidence::of_gap(gap_of_quorums(put, get, known)?, put, get, known)
+    }
+
+    /// What in the run has opened a gap between a put and a get.
+    fn of_gap(gap: Gap, put: RequestId, get: &Started, known: &Known) -> Option<Self> {
         let Known { requests, transitions, faults, .. } = known;
-        let (gap, rounds) = (gap(put, get, known)?, requests.rounds(get.request));
+        let rounds = requests.rounds(get.request);
         let with =
             |gap, source| Evidence::new(Reason::Missed { put, get: get.request, gap }, source);
         let has_heard_it = |round: &Round| {

@@ -26,7 +26,7 @@ impl Inquiry<'_> {
         evidence.and_then(|it| self.cause(put, it)).map(|cause| self.state(cause)).is_some()
     }
 
-    fn cause(&self, put: RequestId, evidence: Evidence) -> Option<Cause> {
+    pub(super) fn cause(&self, put: RequestId, evidence: Evidence) -> Option<Cause> {
         Some(match evidence.reason() {
             Reason::Destroyed(loss) | Reason::Unrecovered(loss) => {
                 self.disk_lost(put, loss, matches!(evidence.reason(), Reason::Destroyed(_)))

@@ -2,7 +2,7 @@
 
 use dynamo_core::ring::Replica;
 use dynamo_core::{Fact, Key, NodeId, Operation, Outcome, RequestId, Store, Versioning};
-use dynamo_sim::trace::{Access, Ended, EventId};
+use dynamo_sim::trace::{Access, Ended, EventId, Started};
 use dynamo_sim::{Moment, TraceEvent};
 
 use super::evidence::stores;
@@ -71,11 +71,12 @@ impl Inquiry<'_> {
         let Some(shared) = shared else {
             return match evidence.map(|it| it.reason()) {
                 Some(Reason::Overruled(_) | Reason::Replaced(_)) => self.overwritten(put),
-                _ => {
-                    if self.cite(put, evidence) {
-                        self.lost_hint(flag);
+                Some(Reason::Unrecovered(_)) => {
+                    if !self.missed_after_loss(put, get, &readers) {
+                        self.cite(put, evidence);
                     }
                 }
+                _ => _ = self.cite(put, evidence),
             };
         };
         // The quorums did overlap, so what matters is why this node no longer had the put.
@@ -98,42 +99,38 @@ impl Inquiry<'_> {
         }
     }
 
-    /// States the faults that took a put from the nodes that a get used. Returns whether there are
-    /// any.
+    /// A lost copy alone does not explain quorums without a common node. This states the losses
+    /// that the get felt, and why its quorum could avoid the put's. Returns whether it found either.
+    fn missed_after_loss(&mut self, put: RequestId, get: &Started, readers: &[Replica]) -> bool {
+        let has_loss = self.lost_for_readers(put, readers);
+        let evidence = Evidence::disjoint_quorums(put, get, self.known);
+        let Some(cause) = evidence.and_then(|it| self.cause(put, it)) else { return has_loss };
+        self.state(cause);
+        true
+    }
+
+    /// States the faults that took a put from the nodes that a get used, or from the hints for
+    /// them. Returns whether there are any.
     fn lost_for_readers(&mut self, put: RequestId, readers: &[Replica]) -> bool {
         let is_reader = |node: NodeId| readers.iter().any(|reader| reader.node == node);
         let mut has_loss = false;
-        for (_, loss) in self.known.losses.taken(put, &self.known.oracle) {
-            if !is_reader(loss.node) || self.is_harmless(source_of(loss, self.known)) {
+        for ((holder, store), loss) in self.known.losses.taken(put, &self.known.oracle) {
+            let lost_hint = match store {
+                Store::Hints(owner) if is_reader(owner) => Some(Cause::HintLost { holder, owner }),
+                _ => None,
+            };
+            let affects_get = is_reader(holder) || lost_hint.is_some();
+            if !affects_get || self.is_harmless(source_of(loss, self.known)) {
                 continue;
             }
             has_loss = true;
-            let cause = self.disk_lost(put, loss, false);
-            if !self.causes.contains(&cause) {
-                self.state(cause);
+            for cause in [self.disk_lost(put, loss, false)].into_iter().chain(lost_hint) {
+                if !self.causes.contains(&cause) {
+                    self.state(cause);
+                }
             }
         }
         has_loss
-    }
-
-    /// States that a fault destroyed the hint for a replica that the read used.
-    fn lost_hint(&mut self, flag: &Flag) -> Option<()> {
-        let (readers, contacts) = (self.responders(flag.request), self.contacts(flag.write));
-        let losses = self.known.losses.taken(flag.write, &self.known.oracle);
-        let (holder, owner) = losses.iter().find_map(|(_, loss)| {
-            let owner = contacts.iter().find(|contact| contact.node == loss.node)?.hint()?;
-            let TraceEvent::DiskChanged { slots, .. } = &self.run.trace().get(loss.at)?.event
-            else {
-                return None;
-            };
-            let is_lost = slots
-                .iter()
-                .any(|(slot, _)| slot.store == Store::Hints(owner) && slot.key == flag.key);
-            (is_lost && readers.iter().any(|reader| reader.node == owner))
-                .then_some((loss.node, owner))
-        })?;
-        self.state(Cause::HintLost { holder, owner });
-        Some(())
     }
 
     /// The record in which a fallback deleted the hint that held a missed write.

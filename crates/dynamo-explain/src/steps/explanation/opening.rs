@@ -1,12 +1,14 @@
 //! What opens the story of a result: its faults, and then what happened and how.
 
+use std::collections::BTreeSet;
+
 use dynamo_analysis::account::Origin;
 use dynamo_check::audit::{Anomaly, Audit, Flag};
 use dynamo_check::diagnosis::{Cause, Diagnosis};
-use dynamo_core::RequestId;
 use dynamo_core::ring::Replica;
-use dynamo_sim::View;
+use dynamo_core::{NodeId, RequestId};
 use dynamo_sim::trace::Trace;
+use dynamo_sim::{View, english};
 
 use super::faults;
 use crate::steps::naming::{Naming, Style};
@@ -25,7 +27,7 @@ pub fn of_diagnosis(
         return (of_flag(view, flag, &diagnosis.causes), Vec::new());
     };
     let result = result(view, flag);
-    let text = match mechanism(&diagnosis.causes) {
+    let text = match mechanism(view, &diagnosis.causes) {
         Some(mechanism) => format!("{}. So {result}: {mechanism}.", faults.text),
         None => format!("{}. So {result}.", faults.text),
     };
@@ -35,7 +37,7 @@ pub fn of_diagnosis(
 /// A wrong result, with the first cause of its diagnosis.
 pub fn of_flag(view: &View, flag: &Flag, causes: &[Cause]) -> String {
     let result = result(view, flag);
-    match mechanism(causes) {
+    match mechanism(view, causes) {
         Some(mechanism) => format!("{result} because {mechanism}."),
         None => result + ".",
     }
@@ -53,9 +55,58 @@ fn result(view: &View, flag: &Flag) -> String {
     }
 }
 
-fn mechanism(causes: &[Cause]) -> Option<&'static str> {
-    let moved = || causes.contains(&Cause::RingChanged).then_some(REPLICAS_CHANGED);
-    causes.iter().find_map(|cause| kind_of(cause, causes)).or_else(moved)
+fn mechanism(view: &View, causes: &[Cause]) -> Option<String> {
+    let moved = || causes.contains(&Cause::RingChanged).then(|| REPLICAS_CHANGED.into());
+    causes.iter().find_map(|cause| kind_of(view, cause, causes)).or_else(moved)
+}
+
+/// How lost copies of a put led to the result. The faults before it only say who lost data.
+fn lost_copies(view: &View, put: RequestId, causes: &[Cause]) -> String {
+    let mut losers = BTreeSet::new();
+    let mut hint_holders = BTreeSet::new();
+    let mut hint_owners = BTreeSet::new();
+    let mut responders = BTreeSet::new();
+    let mut small_r = None;
+    for cause in causes {
+        match cause {
+            Cause::DiskLost { put: lost, node, .. }
+            | Cause::SuccessorLost { put: lost, node, .. }
+                if *lost == put =>
+            {
+                losers.insert(*node);
+            }
+            Cause::HintLost { holder, owner } => {
+                hint_holders.insert(*holder);
+                hint_owners.insert(*owner);
+            }
+            Cause::Quorums { readers, .. } => responders.extend(readers.iter().map(|it| it.node)),
+            Cause::Small { r, .. } => small_r = Some(*r),
+            _ => {}
+        }
+    }
+    losers.retain(|node| !hint_holders.contains(node));
+
+    let names = |nodes: &BTreeSet<NodeId>| {
+        english::listed(&Vec::from_iter(nodes.iter().map(|node| view.name(*node))))
+    };
+    let mut clauses = Vec::new();
+    if !losers.is_empty() {
+        let version = Naming::new(view, Style::Tombstones).of_put(put);
+        let verb =
+            if losers.is_subset(&responders) { "responded after losing" } else { "had lost" };
+        clauses.push(format!("{} {verb} {version}", names(&losers)));
+    }
+    match hint_owners.len() {
+        0 => {}
+        1 => clauses.push(format!("the hint for {} was lost", names(&hint_owners))),
+        _ => clauses.push(format!("the hints for {} were lost", names(&hint_owners))),
+    }
+    if let Some(r) = small_r
+        && !responders.is_empty()
+    {
+        clauses.push(format!("R = {r} let the get wait only for {}", names(&responders)));
+    }
+    clauses.join(", and ")
 }
 
 /// Which of the two requests has depended on a fallback.
@@ -74,9 +125,9 @@ fn sloppy_quorum(causes: &[Cause]) -> &'static str {
     }
 }
 
-/// The kind of a cause. The steps have its nodes and numbers.
-fn kind_of(cause: &Cause, all: &[Cause]) -> Option<&'static str> {
-    Some(match cause {
+/// A cause in a few words. The steps have the details.
+fn kind_of(view: &View, cause: &Cause, all: &[Cause]) -> Option<String> {
+    let kind = match cause {
         Cause::Small { .. } => "the quorums shared no node, which R + W ≤ N allows",
         Cause::Zones => "a quorum stayed within its zone",
         Cause::Sloppy => sloppy_quorum(all),
@@ -86,7 +137,9 @@ fn kind_of(cause: &Cause, all: &[Cause]) -> Option<&'static str> {
         Cause::FormerMember(_) | Cause::Outsider(_) => "a former member took part",
         Cause::Unconfirmed(_) => "that write was not confirmed",
         Cause::DiskLost { is_last: true, .. } => "no copy of the latest write survived",
-        Cause::DiskLost { .. } | Cause::SuccessorLost { .. } => "a node lost data",
+        Cause::DiskLost { put, .. } | Cause::SuccessorLost { put, .. } => {
+            return Some(lost_copies(view, *put, all));
+        }
         Cause::Corrupted(_) => "a message was corrupted",
         Cause::Forged(_) => "a context was forged",
         Cause::PlainClocks(_) => "plain vector clocks hid a conflict",
@@ -113,7 +166,8 @@ fn kind_of(cause: &Cause, all: &[Cause]) -> Option<&'static str> {
         | Cause::InFlight { .. }
         | Cause::NoFallback { .. }
         | Cause::RandomLoss { .. } => return None,
-    })
+    };
+    Some(kind.into())
 }
 
 /// The latest of these siblings that was written without another in its context, and that other.
