@@ -68,3 +68,12 @@ fn a_loss_that_the_get_did_not_feel_is_no_cause() {
     assert_says(&text, "So c1’s get missed B: the quorums shared no node");
     assert!(!text.contains("removed"), "{text}");
 }
+
+#[test]
+fn a_crash_without_which_the_read_is_as_stale_is_not_blamed() {
+    let text = why(
+        "nodes=6 / put basket milk / crash n2 n3 / put basket tea via n1 / crash n1 / wait 1s \
+         / restart n2 n3 / wait 20ms / get basket via n2",
+    );
+    assert_says(&text, "n2 and n3 were down during the put. So c1’s get missed B");
+}

@@ -140,7 +140,7 @@ const OPENINGS: &[(&str, &str, &[&str])] = &[
     ),
     (
         "/ put basket milk / crash n3 n2 / put basket tea / crash n1 n4 n5 / restart n2 n3 / c2 get basket",
-        "n2 and n3 were down during the put, and n1, n4 and n5 crashed after the put. So c2’s get missed B: the write had counted a fallback, which had not handed off its hint.",
+        "n2 and n3 were down during the put, and n4 and n5 crashed after the put. So c2’s get missed B: the write had counted a fallback, which had not handed off its hint.",
         &["n3 had not crashed", "n2 had not crashed", "n4 had not crashed", "n5 had not crashed"],
     ),
     (

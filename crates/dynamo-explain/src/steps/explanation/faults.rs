@@ -1,6 +1,6 @@
 //! The faults behind a wrong result, as the first sentence of its story.
 
-use dynamo_analysis::account::{Account, Claim, Fault, Origin};
+use dynamo_analysis::account::{Account, Claim, Origin};
 use dynamo_analysis::condition::harms_other_nodes;
 use dynamo_check::audit::Flag;
 use dynamo_core::{Endpoint, NodeId};
@@ -46,11 +46,6 @@ pub(crate) fn describe(
         Origin::of(trace, *id).is_some_and(|origin| !is_bystander(trace, *id, origin, &involved))
     };
     let mut relevant: Vec<EventId> = faults.iter().copied().filter(is_relevant).collect();
-    // Replicas that held the write and were down are named too, or the reader would ask why they
-    // did not respond. Alone they prove nothing: the get need not have waited for them.
-    if !relevant.is_empty() {
-        relevant.extend(crashes_of_holders(trace, view, flag, &flagged));
-    }
     relevant.sort_unstable();
     relevant.dedup();
 
@@ -64,21 +59,6 @@ pub(crate) fn describe(
 fn is_bystander(trace: &Trace, id: EventId, origin: Origin, involved: &[NodeId]) -> bool {
     !harms_other_nodes(origin.kind)
         && struck_node(trace, id).is_some_and(|node| !involved.contains(&node))
-}
-
-/// The crashes of the primaries that had a write when a get missed it.
-fn crashes_of_holders(trace: &Trace, view: &View, flag: &Flag, get: &Account) -> Vec<EventId> {
-    let has_write = |node: NodeId| {
-        let replica = view.nodes.get(&node).and_then(|node| node.replica(&flag.key));
-        get.is_get() && replica.is_some_and(|versions| versions.dot_of(flag.write).is_some())
-    };
-    let mut crashes = Vec::new();
-    for fault in get.faults_of_absent_nodes(trace, view) {
-        if matches!(fault.claim, Claim::Faulty { node, why: Fault::Down } if has_write(node)) {
-            crashes.push(fault.proof);
-        }
-    }
-    crashes
 }
 
 /// The nodes that a request was sent to or should have reached.
