@@ -21,6 +21,7 @@ pub mod outcome;
 mod passages;
 mod placement;
 mod quorum;
+pub mod remarks;
 mod repair;
 mod requests;
 mod sentences;

@@ -13,6 +13,7 @@ use dynamo_explain::phrases::flags::anomaly_title;
 use dynamo_explain::phrases::text::instant;
 use dynamo_explain::phrases::{Tone, WAITING, ended_after, tone};
 use dynamo_explain::steps::explanation::delay;
+use dynamo_explain::steps::remarks::unconfirmed_writes;
 use dynamo_scene::palette;
 use dynamo_session::shown::Shown;
 use dynamo_sim::english;
@@ -216,6 +217,8 @@ fn answer(
         },
         _ => ended_after(ended, None, shown.names()).into(),
     };
+    // It is part of the first line, because the smallest cards show no further sentence.
+    let unconfirmed = unconfirmed_writes(&shown.view, asked).map(|text| format!(" {text}"));
     let class = match tone(ended) {
         Tone::Good => "is-ok",
         Tone::Bad => "is-failed",
@@ -272,7 +275,7 @@ fn answer(
         <>
             if is_stored { <Dropped shown={shown.clone()} put={request} /> }
             <p class={classes!("ending", class)}>
-                { for other_client }{ other_key }{ said }if !is_stored { { " " }{ why }{ edit } }
+                { for other_client }{ other_key }{ said }{ for unconfirmed }if !is_stored { { " " }{ why }{ edit } }
             </p>
             { details }
             if read.is_some() { { control(Control::StaleRead) } }

@@ -237,3 +237,19 @@ fn five_strict_puts_name_the_same_dead_nodes_and_never_the_healthy_one() {
         assert!(!texts.iter().any(|(_, text)| blames_n1(text)), "{texts:#?}");
     }
 }
+
+#[test]
+fn the_card_of_a_get_names_a_write_that_was_not_confirmed() {
+    let script = [
+        "dynamo 1",
+        "setup nodes=3 n=3 r=2 w=3 mode=strict",
+        "at 0s crash n3",
+        "at 100ms c1 put basket milk via n1",
+        "at 2s restart n3",
+        "at 3s c1 get basket via n1",
+        "until 5s",
+    ];
+    let texts = explained(&script.join("\n")).pop().expect("a request");
+    let (_, card) = texts.iter().find(|(place, _)| *place == "card").expect("a card");
+    assert!(card.contains("The write of A was not confirmed."), "{card}");
+}

@@ -1,0 +1,19 @@
+//! Remarks on versions that would mislead a reader who saw only their letters and clocks.
+
+use dynamo_analysis::requests::unconfirmed_puts;
+use dynamo_sim::view::RequestView;
+use dynamo_sim::{View, english};
+
+use super::narrator::versions;
+
+/// Says which of the versions that a get has returned come from puts that were not confirmed.
+pub fn unconfirmed_writes(view: &View, get: &RequestView) -> Option<String> {
+    let puts = unconfirmed_puts(view, get);
+    if puts.is_empty() {
+        return None;
+    }
+    let writes = english::form(puts.len(), "write", "writes");
+    let were = english::form(puts.len(), "was", "were");
+    let names = versions(view, &get.started.key, &mut puts.into_iter());
+    Some(format!("The {writes} of {names} {were} not confirmed."))
+}
