@@ -14,7 +14,7 @@ use crate::condition::{Copies, has_departed, has_siblings, stores_superseded};
 use crate::letters::{Letters, letter};
 pub use crate::requests::latest_request;
 use clocks::Clocks;
-pub use clocks::{Clock, Dotted, Entry, clock};
+pub use clocks::{Clock, Dotted, Entry, clock, stopped_clock};
 pub use notation::Notation;
 
 /// One node's part in storing a key.

@@ -13,7 +13,7 @@ use dynamo_explain::phrases::flags::anomaly_title;
 use dynamo_explain::phrases::text::instant;
 use dynamo_explain::phrases::{Tone, WAITING, ended_after, tone};
 use dynamo_explain::steps::explanation::delay;
-use dynamo_explain::steps::remarks::unconfirmed_writes;
+use dynamo_explain::steps::remarks::{unconfirmed_writes, zero_timestamp};
 use dynamo_scene::palette;
 use dynamo_session::shown::Shown;
 use dynamo_sim::english;
@@ -280,6 +280,7 @@ fn answer(
             { details }
             if read.is_some() { { control(Control::StaleRead) } }
             if let Some(reason) = reason { <p class="stored-on">{ reason }</p> }
+            if let Some(text) = zero_timestamp(&shown.view, request) { <p class="stored-on">{ text }</p> }
             if account.has_lacked_only_time(shown.run.get().trace(), &shown.view) {
                 <TimeoutHint shown={shown.clone()} started={asked.event} />
             }

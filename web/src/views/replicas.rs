@@ -8,6 +8,7 @@ use dynamo_core::{Key, NodeId, Slot, Store};
 use dynamo_explain::phrases::Names;
 use dynamo_explain::phrases::clocks::version_clock;
 use dynamo_explain::phrases::replicas::{role_words, status_word};
+use dynamo_explain::steps::remarks::zero_timestamp;
 use dynamo_explain::steps::versions;
 use dynamo_scene::palette::hue;
 use dynamo_session::selection::Mode;
@@ -48,6 +49,8 @@ pub(crate) fn replicas(shown: &Shown) -> Html {
         true => summary(&rows),
         false => not_written(text(key.as_str())),
     };
+    let mut stored_versions = rows.iter().flat_map(|row| &row.versions);
+    let timestamp_note = stored_versions.find_map(|it| zero_timestamp(&shown.view, it.put));
     html! {
         <>
             <h2 id="replicas-title">{ format!("Replicas of {}", text(key.as_str())) }</h2>
@@ -67,6 +70,7 @@ pub(crate) fn replicas(shown: &Shown) -> Html {
                 }) }</tbody>
             </table>
             { remark(summary) }
+            { for timestamp_note.map(tag::hint) }
             <Hints shown={shown.clone()} />
         </>
     }

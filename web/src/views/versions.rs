@@ -11,6 +11,7 @@ mod typed;
 use dynamo_analysis::inspect::history::{Version, VersionHistory};
 use dynamo_analysis::replicas::{Notation, merged};
 use dynamo_core::{Key, RequestId};
+use dynamo_explain::steps::remarks::zero_timestamp;
 use dynamo_explain::steps::versions;
 use dynamo_session::selection::step_view::Scheme;
 use dynamo_session::shown::Shown;
@@ -40,12 +41,16 @@ pub(crate) fn Versions(PanelProps { shown }: &PanelProps) -> Html {
     let own = Scheme::of(&shown.run.get().script().setup);
     let clocks = shown.step_view.clocks.clone();
     let typed = html! { <typed::TypedClocks first={clocks.clone().unwrap_or_default()} is_withheld={clocks.is_some() && shown.step_view.is_asking} /> };
+    let puts = shown.focus.as_ref().and_then(|key| shown.view.minted.get(key));
+    let mut latest_puts = puts.into_iter().flat_map(|puts| puts.iter().rev().take(FIRST));
+    let timestamp_note = latest_puts.find_map(|put| zero_timestamp(&shown.view, *put));
     html! {
         <>
             { for shown.focus.as_ref().and_then(|key| sentence(&shown.view, key)).map(summary) }
             if clocks.is_some() { { typed.clone() } }
             if let Some(other) = *other { <schemes::Schemes shown={shown.clone()} {other} /> }
             else { <KeyHistory shown={shown.clone()} /> }
+            { for timestamp_note.map(tag::hint) }
             <details class="clock-tools" hidden={shown.step_view.shows_contexts}>
                 <summary>{ "More about clocks" }</summary>
                 <schemes::SchemeChoice {own} other={*other} {on_choose} />

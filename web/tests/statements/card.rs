@@ -5,6 +5,7 @@ use dynamo_analysis::causality::Question;
 use dynamo_core::{ClientId, RequestId};
 use dynamo_explain::claims::Words;
 use dynamo_explain::steps::explanation::delay;
+use dynamo_explain::steps::remarks::zero_timestamp;
 use dynamo_session::shown::Shown;
 use dynamo_sim::TraceEvent;
 use dynamo_sim::links::Links;
@@ -65,6 +66,7 @@ pub fn judge(shown: &Shown, facts: &Facts<'_>, verdicts: &mut Verdicts) {
             .chain(cause)
             .chain(unhinted)
             .chain(delay::remark(facts.trace, facts.view, &account))
+            .chain(zero_timestamp(facts.view, id))
             .collect();
         for line in text.lines().filter(|line| reasons.iter().all(|reason| reason != line)) {
             judge_line(line, result, id, facts, verdicts);

@@ -253,3 +253,20 @@ fn the_card_of_a_get_names_a_write_that_was_not_confirmed() {
     let (_, card) = texts.iter().find(|(place, _)| *place == "card").expect("a card");
     assert!(card.contains("The write of A was not confirmed."), "{card}");
 }
+
+#[test]
+fn the_card_of_a_put_explains_a_timestamp_of_zero() {
+    let script = [
+        "dynamo 1",
+        "setup nodes=3 versions=lww",
+        "at 1.8s clock n1 -5s",
+        "at 1.9s c1 put basket milk via n1",
+        "until 5s",
+    ];
+    let texts = explained(&script.join("\n")).pop().expect("a request");
+    let (_, card) = texts.iter().find(|(place, _)| *place == "card").expect("a card");
+    assert!(
+        card.contains("n1’s clock was behind and cannot go below zero, so A has t=0 ms."),
+        "{card}"
+    );
+}

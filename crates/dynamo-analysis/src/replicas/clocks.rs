@@ -12,7 +12,7 @@ use std::cell::RefCell;
 use dynamo_core::clock::{Actor, CausalContext, Dot};
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::versions::Mark;
-use dynamo_core::{Key, RequestId, Versions};
+use dynamo_core::{Key, NodeId, RequestId, Versioning, Versions};
 use dynamo_sim::trace::Access;
 use dynamo_sim::view::RequestView;
 use dynamo_sim::{Time, View};
@@ -102,6 +102,20 @@ impl Dotted {
 /// The clock of the version with this dot in a stored set of versions of a key.
 pub fn clock(view: &View, key: &Key, versions: &Versions, dot: &Dot) -> Clock {
     Clocks::of(view, key).clock(versions, dot)
+}
+
+/// The coordinator of a put whose timestamp is zero because a clock that is behind stops there.
+pub fn stopped_clock(view: &View, put: RequestId) -> Option<NodeId> {
+    if view.settings.config.versions != Versioning::Newest {
+        return None;
+    }
+    let put = view.requests.get(&put)?;
+    // A dot cannot have the counter zero, so that timestamp is stored as one microsecond.
+    let dot = put.dot.filter(|dot| dot.counter == 1)?;
+    let node = dot.actor.node();
+    // At the very start of a run, a correct clock shows zero too.
+    let was_behind = put.at > Time(1) || view.nodes.get(&node)?.machine.clock.drift().ahead < 0;
+    was_behind.then_some(node)
 }
 
 /// What the clocks of one key have in common.

@@ -1,9 +1,12 @@
 //! Remarks on versions that would mislead a reader who saw only their letters and clocks.
 
+use dynamo_analysis::replicas::stopped_clock;
 use dynamo_analysis::requests::unconfirmed_puts;
+use dynamo_core::RequestId;
 use dynamo_sim::view::RequestView;
 use dynamo_sim::{View, english};
 
+use super::naming::{Naming, Style};
 use super::narrator::versions;
 
 /// Says which of the versions that a get has returned come from puts that were not confirmed.
@@ -16,4 +19,11 @@ pub fn unconfirmed_writes(view: &View, get: &RequestView) -> Option<String> {
     let were = english::form(puts.len(), "was", "were");
     let names = versions(view, &get.started.key, &mut puts.into_iter());
     Some(format!("The {writes} of {names} {were} not confirmed."))
+}
+
+/// Explains the timestamp of a put, if it is zero because its coordinator's clock was behind.
+pub fn zero_timestamp(view: &View, put: RequestId) -> Option<String> {
+    let node = view.name(stopped_clock(view, put)?);
+    let version = Naming::new(view, Style::Letters).of_put(put);
+    Some(format!("{node}’s clock was behind and cannot go below zero, so {version} has t=0 ms."))
 }
