@@ -2,6 +2,7 @@
 //! 4.6).
 
 mod clocks;
+pub mod duplicates;
 mod notation;
 
 use dynamo_core::ring::PreferenceList;

@@ -3,9 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use dynamo_analysis::inspect::history::VersionHistory;
-use dynamo_analysis::replicas::Notation;
-use dynamo_core::{Key, NodeId, RequestId, wire};
-use dynamo_explain::phrases::clocks::version_clock;
+use dynamo_analysis::replicas::{Notation, merged};
+use dynamo_core::{Key, NodeId, RequestId, Versions, wire};
+use dynamo_explain::phrases::clocks::{distinguishing_clock, version_clock};
+use dynamo_explain::steps::remarks::missing_clock;
 use dynamo_sim::trace::Access;
 use dynamo_sim::{Moment, Run, Time, View};
 
@@ -158,4 +159,26 @@ fn a_long_clock_keeps_the_entry_that_is_new() {
         assert!(texts[10].ends_with("n7:1, …, n11:1]"), "{texts:?}");
         assert!(texts[11].ends_with("n7:1, …, n9:2, …]"), "{texts:?}");
     }
+}
+
+#[test]
+fn the_clocks_of_a_put_with_two_coordinators_tell_its_replicas_apart() {
+    let script = "dynamo 1\nsetup nodes=5 n=3 r=2 w=2 seed=7 retries=3\n\
+        at 0s cut n1 from n2 n3 n4 n5\nat 100ms lose put-reply c1.1 n1 c1\n\
+        at 100ms c1.1 put cart milk via n1\nuntil 2s\n";
+    let run = Run::new(script.parse().expect("a script"));
+    let view = run.view_at(Moment::at(Time(1_000_000)));
+    let notation = Notation::of(run.trace(), &view, &key());
+    let replicas = [1, 4].map(|node| view.nodes[&NodeId(node)].replica(&key()).expect("a replica"));
+    let latest = merged(&view, &key());
+
+    for (replica, expected) in replicas.into_iter().zip(["[n1:1]", "[n4:1]"]) {
+        let (dot, sibling) = replica.siblings().next().expect("a version");
+        let clock =
+            |sets: &[&Versions]| distinguishing_clock(&notation, sets, sibling.request, dot);
+        assert_eq!(clock(&replicas).as_deref(), Some(expected));
+        assert_eq!(clock(&[replica, replica]), None);
+        assert_eq!(missing_clock(&view, replica, &latest).as_deref(), Some("a clock of A"));
+    }
+    assert_eq!(missing_clock(&view, &latest, &latest), None);
 }

@@ -8,6 +8,7 @@ use dynamo_analysis::inspect::search::is_past;
 use dynamo_analysis::letters::Letters;
 use dynamo_analysis::letters::is_own_label;
 use dynamo_analysis::replicas::Notation;
+use dynamo_analysis::replicas::duplicates::dots_of;
 use dynamo_core::Versioning;
 use dynamo_core::Versions;
 use dynamo_core::wire::Hash;
@@ -15,6 +16,7 @@ use dynamo_explain::excerpt;
 use dynamo_explain::phrases::Names;
 use dynamo_explain::phrases::clocks::version_clock;
 use dynamo_explain::phrases::listed;
+use dynamo_explain::phrases::clocks::distinguishing_clock;
 use dynamo_explain::phrases::search::brief_headline;
 use dynamo_explain::phrases::search::headline;
 use dynamo_explain::phrases::text::isolated;
@@ -283,7 +285,13 @@ impl Painter<'_> {
         let kept = letters.versions(&merged);
         let mut replaced = [letters.versions(&had[0]), letters.versions(&had[1])].concat();
         replaced.retain(|it| !kept.contains(it));
+        let both = [&had[0], &had[1]];
+        let clock_count =
+            |number: usize| letters.put(number).map_or(0, |put| dots_of(&both, put).len());
         let verdict = match (&kept[..], &replaced[..]) {
+            ([only], []) if clock_count(*only) > 1 => {
+                format!("{} has {} clocks", list(&kept), clock_count(*only))
+            }
             ([_], []) => format!("{} is copied", list(&kept)),
             (_, []) => format!("{} siblings are kept", kept.len()),
             ([_], _) => format!("{} replaces {}", list(&kept), list(&replaced)),
@@ -332,7 +340,7 @@ impl Painter<'_> {
                 self.canvas.tip(hue, ends[0], ends[1]);
             }
             let all = shown[side].siblings().len();
-            for (row, (_, sibling)) in shown[side].siblings().take(SIBLINGS).enumerate() {
+            for (row, (dot, sibling)) in shown[side].siblings().take(SIBLINGS).enumerate() {
                 let area = Area::new(
                     Point::new(centre.x + indent / 2.0, first_value + 23.0 * row as f64),
                     (width - indent - 12.0, 20.0),
@@ -344,7 +352,11 @@ impl Painter<'_> {
                     self.canvas.plate("equal", area, 5.0, &format!("{} more", all - row));
                 } else {
                     let mut text = names.version(sibling.request, number);
-                    if !is_own_label(&text, &value) {
+                    let clock = distinguishing_clock(&notation, &both, sibling.request, dot);
+                    // Versions with one letter have one value, so the clock takes its place.
+                    if let Some(clock) = clock {
+                        text = cut(&format!("{text} {clock}"), width - indent - 12.0);
+                    } else if !is_own_label(&text, &value) {
                         text += &format!(": {}", isolated(&value));
                     }
                     self.canvas.plate(&format!("data {}", hue(number)), area, 5.0, &text);

@@ -3,18 +3,20 @@
 
 use dynamo_analysis::causality::Question;
 use dynamo_analysis::pick::Pick;
+use dynamo_analysis::replicas::duplicates::dots_of;
 use dynamo_analysis::replicas::{NodeRole, Notation, ReplicaStatus, Row, Version, rows};
 use dynamo_core::{Key, NodeId, Slot, Store};
 use dynamo_explain::phrases::Names;
 use dynamo_explain::phrases::clocks::version_clock;
 use dynamo_explain::phrases::replicas::{role_words, status_word};
-use dynamo_explain::steps::remarks::zero_timestamp;
+use dynamo_explain::steps::remarks::{missing_clock, zero_timestamp};
 use dynamo_explain::steps::versions;
 use dynamo_scene::palette::hue;
 use dynamo_session::selection::Mode;
 use dynamo_session::session::Explain;
 use dynamo_session::shown::Shown;
 use dynamo_sim::{View, english};
+use itertools::Itertools;
 
 use super::hints::Hints;
 use super::keys::{AllKeys, hidden_lack, status_class};
@@ -39,10 +41,15 @@ pub(crate) fn replicas(shown: &Shown) -> Html {
     let copies = shown.run.copies(&shown.view, key);
     let lack = |row: &Row| {
         let puts = hidden_lack(&copies, row)?;
-        if puts.is_empty() {
-            return Some(status_word(ReplicaStatus::Stale).to_string());
-        }
-        Some(format!("lacks {}", versions(&shown.view, key, &mut puts.into_iter())))
+        let missing = if puts.is_empty() {
+            copies.replica(row.node).and_then(|own| missing_clock(&shown.view, own, &copies.latest))
+        } else {
+            Some(versions(&shown.view, key, &mut puts.into_iter()))
+        };
+        Some(match missing {
+            Some(missing) => format!("lacks {missing}"),
+            None => status_word(ReplicaStatus::Stale).to_string(),
+        })
     };
     let notation = Notation::of(shown.run.get().trace(), &shown.view, key);
     let summary = match shown.view.minted.contains_key(key) {
@@ -109,8 +116,11 @@ fn details(
 ) -> Details {
     let slot = Slot { store: version.hint_for.map_or(Store::Main, Store::Hints), key: key.clone() };
     let stored = view.nodes.get(&node).and_then(|it| it.disk.get(&slot));
-    // The clock is that of the first dot, if two coordinators stored the put.
-    let clock = stored.and_then(|it| Some(version_clock(notation, it, &it.dot_of(version.put)?)));
+    // A put that two coordinators stored has two clocks.
+    let clock = stored.map(|set| {
+        let dots = dots_of(&[set], version.put);
+        dots.iter().map(|dot| version_clock(notation, set, dot)).join(" and ")
+    });
     let hint = version.hint_for.map(|owner| format!("hint for {}", view.name(owner)));
     let name = Names::of(view).version(version.put, version.number);
     let chip = Chip { name, hue: Some(hue(version.number)), is_hollow: version.is_superseded };

@@ -270,3 +270,15 @@ fn the_card_of_a_put_explains_a_timestamp_of_zero() {
         "{card}"
     );
 }
+
+#[test]
+fn a_read_repair_names_the_clocks_of_a_put_with_two_coordinators() {
+    let script = "dynamo 1\nsetup nodes=5 n=3 r=2 w=2 seed=7 retries=3 anti-entropy=never\n\
+        at 0s cut n1 from n2 n3 n4 n5\nat 100ms lose put-reply c1.1 n1 c1\n\
+        at 100ms c1.1 put cart milk via n1\nat 2s heal\nat 6s c2.1 get cart via n4 r=3\nuntil 7s\n";
+    let texts = explained(script).pop().expect("a request");
+    let names_clocks = |(place, text): &(&str, String)| {
+        *place == "caption" && text.ends_with(" with both clocks of A.")
+    };
+    assert!(texts.iter().any(names_clocks), "{texts:#?}");
+}

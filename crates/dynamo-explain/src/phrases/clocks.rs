@@ -1,8 +1,9 @@
 //! Clocks as text: `[n1:2, n3:1]`, a timestamp, or a dot with its context (4.4).
 
+use dynamo_analysis::replicas::duplicates::dots_of;
 use dynamo_analysis::replicas::{Clock, Entry, Notation};
-use dynamo_core::Versions;
 use dynamo_core::clock::Dot;
+use dynamo_core::{RequestId, Versions};
 
 use super::text::instant;
 
@@ -22,6 +23,21 @@ pub fn clock_text(clock: &Clock) -> String {
         return format!("t={}", instant(time));
     }
     format!("[{}]", clock.entries.iter().map(entry_text).collect::<Vec<_>>().join(", "))
+}
+
+/// What tells apart the versions of a put that these sets store under several dots: the clock of the
+/// one with this dot. Any other version needs only its letter.
+pub fn distinguishing_clock(
+    notation: &Notation<'_>,
+    sets: &[&Versions],
+    put: RequestId,
+    dot: &Dot,
+) -> Option<String> {
+    if dots_of(sets, put).len() < 2 {
+        return None;
+    }
+    let set = sets.iter().find(|set| dots_of(&[set], put).contains(dot))?;
+    Some(shortened(&notation.clock(set, dot), dot))
 }
 
 fn entry_text(entry: &Entry) -> String {

@@ -1,8 +1,9 @@
 //! Remarks on versions that would mislead a reader who saw only their letters and clocks.
 
+use dynamo_analysis::replicas::duplicates::{dots_of, duplicated_put, partly_stored_put};
 use dynamo_analysis::replicas::stopped_clock;
 use dynamo_analysis::requests::unconfirmed_puts;
-use dynamo_core::RequestId;
+use dynamo_core::{RequestId, Versions};
 use dynamo_sim::view::RequestView;
 use dynamo_sim::{View, english};
 
@@ -26,4 +27,20 @@ pub fn zero_timestamp(view: &View, put: RequestId) -> Option<String> {
     let node = view.name(stopped_clock(view, put)?);
     let version = Naming::new(view, Style::Letters).of_put(put);
     Some(format!("{node}’s clock was behind and cannot go below zero, so {version} has t=0 ms."))
+}
+
+/// What a replica lacks although it shows the letter: `a clock of A`.
+pub fn missing_clock(view: &View, replica: &Versions, latest: &Versions) -> Option<String> {
+    let put = partly_stored_put(replica, latest)?;
+    Some(format!("a clock of {}", Naming::new(view, Style::Letters).of_put(put)))
+}
+
+/// What a set has of a put that several coordinators have stored: `both clocks of A`.
+pub(super) fn duplicate_clocks(view: &View, set: &Versions) -> Option<String> {
+    let put = duplicated_put(set)?;
+    let version = Naming::new(view, Style::Letters).of_put(put);
+    Some(match dots_of(&[set], put).len() {
+        2 => format!("both clocks of {version}"),
+        count => format!("{count} clocks of {version}"),
+    })
 }

@@ -12,6 +12,7 @@ use dynamo_sim::{Moment, TraceEvent, english};
 
 use super::narrator::{Narrator, nodes, noted};
 use super::obstacles::kept_copy;
+use super::remarks::duplicate_clocks;
 use super::subject::{StepKind, StepSubject};
 use super::timeline::{At, RunStep, Timeline};
 use super::writes::ReadRepairWords;
@@ -170,7 +171,18 @@ pub(super) fn read_repair(
         Some(full) => (it.names.node(*full), Some(Fate::DiskFull)),
         None => (nodes(it.names, stale), stale.iter().all(is_stored).then_some(Fate::Stored)),
     };
-    ReadRepairWords { by: &by, stale: &stale, target, what: None }.sentence(fate)
+    let what = match target {
+        RepairTarget::Fallback(_) => None,
+        _ => repaired_clocks(it, request, node),
+    };
+    ReadRepairWords { by: &by, stale: &stale, target, what: what.as_deref() }.sentence(fate)
+}
+
+/// A stale replica may already show the letter of a put that had several coordinators.
+fn repaired_clocks(narrator: &Narrator<'_>, get: RequestId, node: NodeId) -> Option<String> {
+    let view = narrator.view?;
+    let write = narrator.announced_write(&get.into(), node.into())?;
+    duplicate_clocks(view, write.versions)
 }
 
 /// A message of an exchange: the first one with hashes, or the first with a key.

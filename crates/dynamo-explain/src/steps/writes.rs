@@ -75,7 +75,7 @@ pub(crate) struct ReadRepairWords<'a> {
     /// The nodes that it writes to.
     pub stale: &'a str,
     pub target: RepairTarget,
-    /// What it writes, for a reader who has no picture of that.
+    /// What it writes, unless a picture shows that.
     pub what: Option<&'a str>,
 }
 
@@ -131,6 +131,15 @@ pub(crate) fn anti_entropy_refused(what: &str) -> String {
 impl Narrator<'_> {
     /// How the write that its record announces will end, unless that is open at the next command.
     pub(super) fn fate(&self, subject: &Subject, to: Endpoint) -> Option<Fate> {
+        self.announced_write(subject, to).map(|write| write.fate)
+    }
+
+    /// That write, once it has ended.
+    pub(super) fn announced_write(
+        &self,
+        subject: &Subject,
+        to: Endpoint,
+    ) -> Option<EndedWrite<'_>> {
         for (id, record) in self.trace.iter_from(self.id.0 as usize).take(MOST_READ) {
             let is_later = self.step.is_some_and(|step| step.end <= record.moment);
             if is_later && matches!(record.event, TraceEvent::CommandApplied { .. }) {
@@ -140,7 +149,7 @@ impl Narrator<'_> {
                 && write.subject == *subject
                 && to == write.to.into()
             {
-                return Some(write.fate);
+                return Some(write);
             }
         }
         None
