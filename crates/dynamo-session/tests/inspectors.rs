@@ -56,6 +56,20 @@ fn the_log_uses_the_letters_colours_and_values_of_the_ring() {
 }
 
 #[test]
+fn a_row_of_a_client_does_not_name_the_client_again() {
+    let session = opened(
+        "dynamo 1\nsetup nodes=1 n=1 r=1 w=1 retries=1\nat 0s crash n1\n\
+         at 100ms c2 put basket milk\nat 2s c2 get basket\nuntil 5s\n",
+    );
+    let end = dynamo_sim::Moment::end_of(session.document.run.index().known_until);
+    let all = texts(&log(&Shown { focus: Some(key()), ..shown(&session, end) }));
+    for start in ["put: ", "get: ", "retries get"] {
+        assert!(all.iter().any(|text| text.starts_with(start)), "{start}: {all:#?}");
+    }
+    assert!(!all.iter().any(|text| text.contains("c2's")), "{all:#?}");
+}
+
+#[test]
 fn no_row_of_the_log_has_a_dot_or_the_id_of_a_request() {
     let mut rows = 0;
     for (name, script) in runs::all(4) {

@@ -49,7 +49,9 @@ fn reworded(shown: &Shown, row: &Row) -> Option<Entry> {
                 }
             }
         }
-        TraceEvent::OperationRetried { request, .. } => with_request(shown, row, *request)?,
+        TraceEvent::OperationRetried { request, .. } => {
+            with_request(shown, row, *request, Phrase::own_request)?
+        }
         TraceEvent::OperationEnded { request, ended } => result(shown, *request, ended)?,
         TraceEvent::MessageSent { .. } => sent("", row.id)?,
         TraceEvent::MessageCopied { original, .. } => sent("duplicate: ", *original)?,
@@ -58,8 +60,11 @@ fn reworded(shown: &Shown, row: &Row) -> Option<Entry> {
             return Some(Entry { what: sent("held: ", *id)?, note: Phrase::default() });
         }
         TraceEvent::MessageDelayed { sent: id, .. } => sent("delayed: ", *id)?,
-        TraceEvent::Noted { fact, .. } | TraceEvent::ClientNoted { fact, .. } => {
-            with_request(shown, row, request_of(fact)?)?
+        TraceEvent::Noted { fact, .. } => {
+            with_request(shown, row, request_of(fact)?, Phrase::request)?
+        }
+        TraceEvent::ClientNoted { fact, .. } => {
+            with_request(shown, row, request_of(fact)?, Phrase::own_request)?
         }
         TraceEvent::CommandApplied { command: Command::Message(message, fault), .. } => {
             let verb = match fault {
@@ -100,14 +105,19 @@ fn reworded(shown: &Shown, row: &Row) -> Option<Entry> {
 }
 
 /// The transcript's words around the name of a request. A key may look like its ID, but comes first.
-fn with_request(shown: &Shown, row: &Row, request: RequestId) -> Option<Phrase> {
+fn with_request(
+    shown: &Shown,
+    row: &Row,
+    request: RequestId,
+    append_name: fn(Phrase, &Shown, RequestId) -> Phrase,
+) -> Option<Phrase> {
     let (before, after) = row.what.rsplit_once(&request.to_string())?;
-    Some(Phrase::new(before).request(shown, request).words(after))
+    Some(append_name(Phrase::new(before), shown, request).words(after))
 }
 
 fn result(shown: &Shown, request: RequestId, ended: &Ended) -> Option<Phrase> {
     let key = shown.run.index().key_of(request)?;
-    let name = Phrase::default().request(shown, request);
+    let name = Phrase::default().own_request(shown, request);
     Some(match ended {
         Ended::Stored => name.words(" succeeded"),
         Ended::Found { siblings } => {

@@ -110,13 +110,22 @@ impl Phrase {
 
     /// Appends the name of a request: `put B`, or `c1's get` if it has written no version.
     pub fn request(self, shown: &Shown, request: RequestId) -> Self {
+        self.request_with_owner(shown, request, &format!("{}'s ", request.client))
+    }
+
+    /// The same after the name of its client, which is not repeated: `put B`, or `get`.
+    pub(crate) fn own_request(self, shown: &Shown, request: RequestId) -> Self {
+        self.request_with_owner(shown, request, "")
+    }
+
+    fn request_with_owner(self, shown: &Shown, request: RequestId, owner: &str) -> Self {
         let Some(view) = shown.view.requests.get(&request) else {
             return self.words(&format!("a request of {}", request.client));
         };
         let (key, verb) = (&view.started.key, verb(&view.started));
         let named = match number(shown, key, request) {
             Some(_) => self.words(verb).words(" ").puts(shown, key, &[request], Detail::Letter),
-            None => self.words(&format!("{}'s {verb}", request.client)),
+            None => self.words(&format!("{owner}{verb}")),
         };
         named.of_key(shown, key)
     }
