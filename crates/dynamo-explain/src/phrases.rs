@@ -46,4 +46,5 @@ pub(crate) use commands::command_words;
 pub(crate) use ends::is_unconfirmed;
 pub(crate) use fault_words::{CauseWords, MACHINE_TITLE};
 pub(crate) use faults::disk_fault;
+pub(crate) use settings::setting;
 pub(crate) use text::{isolated, key_words};

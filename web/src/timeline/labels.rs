@@ -16,6 +16,8 @@ use crate::parts::Chip;
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Label {
     text: String,
+    /// The new values of the settings that it changes. They replace the text where there is room.
+    values: Option<String>,
     /// The name and the colour of the version that it writes.
     version: Option<(String, &'static str)>,
     class: &'static str,
@@ -29,7 +31,8 @@ pub(crate) fn of(shared: &SharedRun, focus: Option<&Key>) -> Vec<Label> {
     let mut flags = audit.flags().iter().peekable();
     let labels = index.steps.all().iter().map(|step| {
         let name = step.name(run.trace());
-        let mut label = Label { text: name.into(), version: None, class: "" };
+        let values = step.name_with_values(run.trace());
+        let mut label = Label { text: name.into(), values, version: None, class: "" };
         if step.kind == StepKind::Fault || step.failures > 0 {
             label.class = "is-fault";
         }
@@ -54,6 +57,7 @@ pub(crate) fn of(shared: &SharedRun, focus: Option<&Key>) -> Vec<Label> {
                 _ if flag.is_stale => "⚠ stale get".into(),
                 _ => format!("⚠ {name}"),
             };
+            label.values = None;
             label.class = palette::severity_class(flag.anomaly);
         }
         label
@@ -70,7 +74,16 @@ impl Label {
 
     /// Its words, for a screen reader.
     pub(crate) fn words(&self) -> String {
-        self.version.as_ref().map_or(self.text.clone(), |it| format!("{} {}", self.text, it.0))
+        let text = self.text_within(f64::INFINITY);
+        self.version.as_ref().map_or(text.into(), |it| format!("{text} {}", it.0))
+    }
+
+    /// Its text in a cell of this width.
+    fn text_within(&self, width: f64) -> &str {
+        match &self.values {
+            Some(values) if text_width(values, 11.0) + 12.0 <= width => values,
+            _ => &self.text,
+        }
     }
 
     /// The label in a line of text.
@@ -94,7 +107,7 @@ impl Label {
         html! {
             <g key={index} {class} transform={format!("translate({middle:.1})")}>
                 if is_current { <rect x={px(left + 1.0 - middle)} y="-40" width={px((right - left - 2.0).max(0.0))} height="42" rx="7" /> }
-                <text x={px(if chip.is_some() { end } else { 0.0 })} y="-16" text-anchor={if chip.is_some() { "end" } else { "middle" }}>{ &self.text }</text>
+                <text x={px(if chip.is_some() { end } else { 0.0 })} y="-16" text-anchor={if chip.is_some() { "end" } else { "middle" }}>{ self.text_within(right - left) }</text>
                 if let Some(((name, hue), width)) = self.version.as_ref().zip(chip) {
                     <g class={classes!("time-chip", *hue)}>
                         <rect x={px(end + 4.0)} y="-30" width={px(width)} height="20" rx="6" />
@@ -103,5 +116,21 @@ impl Label {
                 }
             </g>
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_changed_setting_shows_its_value_where_there_is_room() {
+        let script =
+            "dynamo 1\nsetup nodes=5\nat 1s set r=1\nat 2s set r=3\nat 2s set w=1\nuntil 3s\n";
+        let run = SharedRun::play(script.parse().expect("a script"));
+        let labels = of(&run, None);
+        let texts = |width| labels.iter().map(|it| it.text_within(width)).collect::<Vec<_>>();
+        assert_eq!(texts(132.0), ["R = 1", "R = 3, W = 1"]);
+        assert_eq!(texts(20.0), ["set R", "set R, W"]);
     }
 }

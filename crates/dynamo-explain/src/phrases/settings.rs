@@ -10,7 +10,7 @@ use super::Names;
 use super::text::{length, listed};
 
 /// A setting and its new value: `R = 1`.
-pub(super) fn setting(setting: &Setting) -> String {
+pub(crate) fn setting(setting: &Setting) -> String {
     let (spec, value) = setting.describe();
     let value = match *setting {
         Setting::Knob(Knob::ExchangeEvery(None)) => return "anti-entropy is off".into(),

@@ -1,12 +1,12 @@
 //! The steps and cues that the mechanisms write to.
 
-use dynamo_core::{Key, NodeId, RequestId};
+use dynamo_core::{Change, Key, NodeId, RequestId};
 use dynamo_sim::script::Cut;
 use dynamo_sim::trace::{EventId, Record, Trace};
 use dynamo_sim::{Command, Moment, TraceEvent};
 
 use super::subject::{StepKind, StepSubject};
-use crate::phrases::{Names, is_unconfirmed};
+use crate::phrases::{Names, is_unconfirmed, setting};
 
 /// How many steps are searched for one that goes on.
 const MOST_SEARCHED: usize = 64;
@@ -97,6 +97,25 @@ impl RunStep {
             _ if self.subject == StepSubject::Merge => "put",
             _ => &self.label,
         }
+    }
+
+    /// Another name for a step that changes settings, with their new values: `R = 1, W = 3`.
+    pub fn name_with_values(&self, trace: &Trace) -> Option<String> {
+        if !matches!(self.subject, StepSubject::Set(_) | StepSubject::Setting) {
+            return None;
+        }
+        let new_value = |id: &EventId| {
+            let TraceEvent::CommandApplied { command, .. } = &trace.get(*id)?.event else {
+                return None;
+            };
+            match command {
+                Command::Set(changed) => Some(setting(changed)),
+                Command::Membership { change: Change::Replicas(n), .. } => Some(format!("N = {n}")),
+                _ => None,
+            }
+        };
+        let values: Vec<String> = self.commands.iter().filter_map(new_value).collect();
+        Some(values.join(", "))
     }
 
     pub(super) fn set_subject(&mut self, subject: StepSubject, at: &At<'_>) {
