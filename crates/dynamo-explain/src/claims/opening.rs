@@ -2,10 +2,10 @@
 
 use dynamo_analysis::account::{Cause, Claim, Failure, Fault, Halt, RingCount, Skip};
 use dynamo_core::{Change, Endpoint, Strictness};
-use dynamo_sim::script::FaultKind;
 use dynamo_sim::trace::Trace;
 
 use super::{Clause, Fragment, Words};
+use crate::phrases::FaultWords;
 
 impl Words<'_> {
     /// Causes and a rule as one sentence, without its full stop. `None` without a cause.
@@ -54,7 +54,7 @@ impl Words<'_> {
                 Clause::State(node, "slow even before that")
             }
             (&Claim::Skipped { node, .. }, Some(origin)) => {
-                Clause::State(node, lasting_suspicion(origin.kind))
+                Clause::State(node, FaultWords::of(origin.kind, None).lasting_suspicion)
             }
             // A slow node reads the responses of healthy ones only after its timeout.
             (&Claim::Skipped { by: Endpoint::Node(by), node, why: Skip::Suspected }, None)
@@ -124,22 +124,5 @@ impl Words<'_> {
         };
         let needed = self.account.started.needed;
         format!("W = {needed} was also needed on {} while {change}", self.ring(ring))
-    }
-}
-
-fn lasting_suspicion(fault: FaultKind) -> &'static str {
-    match fault {
-        FaultKind::Partition => "still suspected after the partition",
-        FaultKind::Pause => "still suspected after a pause",
-        FaultKind::Slow => "still suspected after being slow",
-        FaultKind::Crash
-        | FaultKind::DataLoss
-        | FaultKind::BadSector
-        | FaultKind::FullDisk
-        | FaultKind::Clock
-        | FaultKind::ReusedIdentity
-        | FaultKind::HeldLinks
-        | FaultKind::BadLink
-        | FaultKind::Message => "still suspected after a crash",
     }
 }

@@ -14,6 +14,8 @@ pub struct FaultWords {
     pub(crate) sign: Option<SignWords>,
     /// In the first sentence of "Why?".
     pub(crate) cause: CauseWords,
+    /// What is said of a node that others still skip after the fault has ended.
+    pub(crate) lasting_suspicion: &'static str,
     /// Above its step of a story. Neighbouring faults with the same title share a step.
     pub(crate) title: Forms,
     /// In "What if…".
@@ -87,6 +89,8 @@ pub struct WhatIfWords {
 /// The title of a machine's fault that has none of its own.
 pub(crate) const MACHINE_TITLE: Forms = invariable("A machine has a fault");
 const NETWORK_TITLE: Forms = invariable("The network has a fault");
+/// The lasting suspicion of a fault that has no words of its own for it.
+const SUSPECTED_AFTER_CRASH: &str = "still suspected after a crash";
 
 impl FaultWords {
     /// The words for a kind of fault. The command that has started it can make them more exact.
@@ -97,6 +101,7 @@ impl FaultWords {
                 status: status(Headline::Nodes(forms("is down", "are down")), "Restart"),
                 sign: None,
                 cause: CauseWords::Outage,
+                lasting_suspicion: SUSPECTED_AFTER_CRASH,
                 title: MACHINE_TITLE,
                 what_if: had_not("crashed"),
             },
@@ -104,6 +109,7 @@ impl FaultWords {
                 status: None,
                 sign: None,
                 cause: CauseWords::Nodes(invariable("lost data")),
+                lasting_suspicion: SUSPECTED_AFTER_CRASH,
                 title: MACHINE_TITLE,
                 what_if: had_not("lost data"),
             },
@@ -119,6 +125,7 @@ impl FaultWords {
                     said: |_| "its disk is full".into(),
                 }),
                 cause: CauseWords::Nodes(forms("had a full disk", "had full disks")),
+                lasting_suspicion: SUSPECTED_AFTER_CRASH,
                 title: MACHINE_TITLE,
                 what_if: WhatIfWords { part: "’s disk", predicate: "been full" },
             },
@@ -131,6 +138,7 @@ impl FaultWords {
                     said: |_| "its process is paused".into(),
                 }),
                 cause: CauseWords::Nodes(forms("was paused", "were paused")),
+                lasting_suspicion: "still suspected after a pause",
                 title: MACHINE_TITLE,
                 what_if: had_not("been paused"),
             },
@@ -143,6 +151,7 @@ impl FaultWords {
                     said: |node| format!("it processes data {} times slower", node.machine.slow),
                 }),
                 cause: CauseWords::Nodes(forms("was slow", "were slow")),
+                lasting_suspicion: "still suspected after being slow",
                 title: forms("A node slows down", "Nodes slow down"),
                 what_if: had_not("been slow"),
             },
@@ -158,6 +167,7 @@ impl FaultWords {
                     said: |node| format!("its clock is skewed by {}", node.machine.clock.drift()),
                 }),
                 cause: CauseWords::Nodes(forms("had a wrong clock", "had wrong clocks")),
+                lasting_suspicion: SUSPECTED_AFTER_CRASH,
                 title: MACHINE_TITLE,
                 what_if: WhatIfWords { part: "’s clock", predicate: "been wrong" },
             },
@@ -170,6 +180,7 @@ impl FaultWords {
                     said: |_| "it will reuse its process identity".into(),
                 }),
                 cause: CauseWords::Nodes(forms("was cloned", "were cloned")),
+                lasting_suspicion: SUSPECTED_AFTER_CRASH,
                 title: MACHINE_TITLE,
                 what_if: had_not("been cloned"),
             },
@@ -183,6 +194,7 @@ impl FaultWords {
                 status: status(Headline::Network(blocked_links), "Heal"),
                 sign: None,
                 cause: CauseWords::Clause("the network was partitioned"),
+                lasting_suspicion: "still suspected after the partition",
                 title: invariable("The network splits"),
                 what_if: had_not("been partitioned"),
             },
@@ -190,6 +202,7 @@ impl FaultWords {
                 status: status(Headline::Network(|_| "Links hold messages back."), "Heal"),
                 sign: None,
                 cause: CauseWords::Clause("the network held messages back"),
+                lasting_suspicion: SUSPECTED_AFTER_CRASH,
                 title: NETWORK_TITLE,
                 what_if: had_not("held messages back"),
             },
@@ -200,6 +213,7 @@ impl FaultWords {
                 ),
                 sign: None,
                 cause: CauseWords::Clause("a link was degraded"),
+                lasting_suspicion: SUSPECTED_AFTER_CRASH,
                 title: NETWORK_TITLE,
                 what_if: had_not("been degraded"),
             },
@@ -223,6 +237,7 @@ fn message_words(command: Option<&Command>) -> FaultWords {
         ),
         sign: None,
         cause: CauseWords::Clause(cause),
+        lasting_suspicion: SUSPECTED_AFTER_CRASH,
         title: NETWORK_TITLE,
         what_if: had_not(predicate),
     }
