@@ -24,15 +24,6 @@ pub enum Tone {
 }
 
 impl Tone {
-    /// The CSS class.
-    pub fn class(self) -> &'static str {
-        match self {
-            Tone::Good => "good",
-            Tone::Bad => "bad",
-            Tone::Unknown => "warn",
-        }
-    }
-
     /// The short name.
     pub fn name(self) -> &'static str {
         match self {
@@ -135,6 +126,6 @@ mod tests {
     fn the_three_ends_look_different() {
         let ends =
             [Ended::Stored, Ended::Failed(Refusal::NoAnswer), Ended::Unknown(Doubt::NoAnswer)];
-        assert_eq!(ends.each_ref().map(|it| tone(it).class()), ["good", "bad", "warn"]);
+        assert_eq!(ends.each_ref().map(tone), [Tone::Good, Tone::Bad, Tone::Unknown]);
     }
 }

@@ -10,8 +10,8 @@ use super::fault_words::{FaultWords, SignWords};
 /// Something that is not usual.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Sign {
-    /// The class of its shape.
-    pub class: &'static str,
+    /// What it is about.
+    pub kind: SignKind,
     /// In a word or two.
     pub word: String,
     /// As the end of a sentence about the node.
@@ -29,27 +29,11 @@ pub enum SignKind {
     Background,
 }
 
-impl SignKind {
-    /// Its classes in the style sheet.
-    pub fn class(self) -> &'static str {
-        match self {
-            SignKind::Machine => "condition",
-            SignKind::Buffer => "condition buffer",
-            SignKind::Background => "condition slices",
-        }
-    }
-}
-
 /// All that is not usual about a node, what hinders it first.
 pub fn signs(view: &NodeView) -> Vec<Sign> {
-    signs_with_kinds(view).into_iter().map(|(_, sign)| sign).collect()
-}
-
-/// The same, each with what it is about.
-pub fn signs_with_kinds(view: &NodeView) -> Vec<(SignKind, Sign)> {
     let mut signs = Vec::new();
     let mut add = |kind: SignKind, word: String, said: String| {
-        signs.push((kind, Sign { class: kind.class(), word, said }));
+        signs.push(Sign { kind, word, said });
     };
     for sign in fault_signs(view) {
         add(SignKind::Machine, (sign.word)(view), (sign.said)(view));

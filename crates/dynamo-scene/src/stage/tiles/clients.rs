@@ -11,8 +11,7 @@ use dynamo_sim::view::RequestView;
 
 use super::content::{Content, Group, Note, Style};
 use crate::stage::messages::crowd::is_crowd;
-use crate::stage::parts::scene::Scene;
-use crate::stage::parts::scene::side_label;
+use crate::stage::parts::scene::{Scene, side_label};
 
 pub(in crate::stage) fn content(scene: &Scene<'_>, trail: &Trail, client: ClientId) -> Content {
     let mut tile =
@@ -32,7 +31,12 @@ pub(in crate::stage) fn content(scene: &Scene<'_>, trail: &Trail, client: Client
     let mut tone = "new";
     if let Some((_, request)) = last {
         let result = request.ended.as_ref().map(|(_, ended, _)| phrases::tone(ended));
-        tone = result.map_or("waits", Tone::class);
+        tone = match result {
+            None => "waits",
+            Some(Tone::Good) => "good",
+            Some(Tone::Bad) => "bad",
+            Some(Tone::Unknown) => "warn",
+        };
         describe(scene, request, flag.is_some(), &mut tile);
         let is_past = trail.is_cleared || trail.is_overtaken(scene.view);
         // Once the ring shows something later, only a word still marks an earlier failure.

@@ -40,7 +40,9 @@ impl Style {
             Style::Misbelief => "differs-word",
             Style::Reach => "shut",
             Style::Load => "load",
-            Style::Sign(kind) => kind.class(),
+            Style::Sign(SignKind::Machine) => "condition",
+            Style::Sign(SignKind::Buffer) => "condition buffer",
+            Style::Sign(SignKind::Background) => "condition slices",
         }
     }
 }

@@ -257,7 +257,8 @@ fn conditions(scene: &Scene<'_>, node: NodeId, state: &NodeView) -> Vec<Note> {
             );
         }
     }
-    for (index, (kind, sign)) in machines::signs_with_kinds(state).into_iter().enumerate() {
+    for (index, sign) in machines::signs(state).into_iter().enumerate() {
+        let kind = sign.kind;
         if kind == SignKind::Buffer && medium(scene, state).is_some() {
             continue;
         }
