@@ -36,6 +36,7 @@ mod select;
 mod stored;
 mod tour;
 mod turns;
+mod unstored;
 mod why;
 mod withholding;
 
@@ -76,6 +77,7 @@ pub use select::Select;
 pub use stored::Stored;
 pub use tour::Touring;
 pub(crate) use turns::Rest;
+pub use unstored::Unstored;
 pub use why::Explain;
 
 /// The state of the page. Successive states share the parts that an action leaves unchanged.
@@ -171,6 +173,8 @@ pub struct Notice {
     pub text: String,
     /// The progress, if the notice is about work that dismissing it stops.
     pub percent: Option<u64>,
+    /// What has not been stored, if the notice warns of that.
+    pub unstored: Option<Unstored>,
 }
 
 impl Session {
@@ -385,7 +389,15 @@ impl Session {
             is_brief: false,
             text,
             percent: None,
+            unstored: None,
         });
+    }
+
+    fn warn_of(&mut self, unstored: Unstored) {
+        self.say(unstored.warning().into(), true);
+        if let Some(notice) = &mut self.parts.notice {
+            notice.unstored = Some(unstored);
+        }
     }
 
     fn say_briefly(&mut self, text: String) {

@@ -30,10 +30,10 @@ use dynamo_session::course::study::Reader;
 use dynamo_session::document::activity::Activity;
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{
-    Action, Author, Branching, Navigate, Playback, Select, Session, Touring,
+    Action, Author, Branching, Navigate, Playback, Select, Session, Touring, Unstored,
 };
 use dynamo_session::storage::library::{DocumentStatus, Scope, Storage};
-use dynamo_session::storage::workspace::{Arrival, UNSTORED};
+use dynamo_session::storage::workspace::Arrival;
 use dynamo_session::tour::chapter::Chapter;
 use dynamo_session::tour::examples::SLOPPY_AGAINST_STRICT;
 use dynamo_session::trace::order::Way;
@@ -129,8 +129,8 @@ fn two_tabs_keep_both_versions_and_say_so() {
 fn a_full_storage_is_reported_and_catches_up_when_there_is_room() {
     let mut tab = Tab::first();
     tab.title("Old").act(Navigate::Reset).title("New").storage.is_full.set(true);
-    assert_eq!(tab.command(PUT).command("crash n1").notice(), UNSTORED);
-    assert_eq!(tab.reload(Arrival::Reload).notice(), UNSTORED);
+    assert_eq!(tab.command(PUT).command("crash n1").notice(), Unstored::Run.warning());
+    assert_eq!(tab.reload(Arrival::Reload).notice(), Unstored::Run.warning());
     assert_eq!(titles(&tab.another()), ["New", "Old"]);
     let dismiss = Action::Quiet(tab.session.notice.as_ref().unwrap().number);
     assert_eq!(tab.act(dismiss).command("crash n2").notice(), "");

@@ -2,9 +2,8 @@
 
 use dynamo_session::course::results::Results;
 use dynamo_session::selection::tool::Tool;
-use dynamo_session::session::{Action, Notice, Select, Session};
+use dynamo_session::session::{Action, Notice, Select, Session, Unstored};
 use dynamo_session::storage::homework::Keeping;
-use dynamo_session::storage::workspace::UNSTORED;
 use gloo_timers::callback::Timeout;
 
 use crate::adapters::files;
@@ -19,9 +18,6 @@ const FADES_AFTER: u32 = 5_000;
 
 /// A text with more bytes may not fit on a small screen.
 const LONG: usize = 160;
-
-const UNSTORED_PROGRESS: &str =
-    "Your progress is not saved, because this browser's storage is full or blocked.";
 
 /// The props of [`Notices`].
 #[derive(Clone, PartialEq, Properties)]
@@ -48,15 +44,16 @@ pub(crate) fn Notices(props: &NoticesProps) -> Html {
             move || drop(fades)
         }
     });
-    let Some(Notice { number, is_error, is_brief, text, percent }) = props.notice.clone() else {
+    let Some(Notice { number, is_error, is_brief, text, percent, unstored }) = props.notice.clone()
+    else {
         return html! {};
     };
-    let save = (text == UNSTORED).then(|| {
+    let save = (unstored == Some(Unstored::Run)).then(|| {
         let dispatch = dispatch.clone();
         let onclick = Callback::from(move |_| dispatch.dispatch(files::save(&dispatch.session())));
         tag::button("button is-small is-main", SAVE_AS_A_FILE, onclick)
     });
-    let is_unstored = text == UNSTORED || text == UNSTORED_PROGRESS;
+    let is_unstored = matches!(unstored, Some(Unstored::Run | Unstored::Progress));
     let make_room = (is_unstored && props.tool != Some(Tool::Work)).then(|| {
         let onclick = dispatch.callback(Select::Tool(Some(Tool::Work)));
         tag::button("button is-small", Tool::Work.name(), onclick)
@@ -92,7 +89,7 @@ pub(crate) fn use_unstored_progress(session: &Session) {
         let Some((id, results)) = now.as_ref().filter(|_| is_refused) else { return };
         let has_begun = **results != Results { step: 1, ..Results::default() };
         if has_begun && warned.replace(Some(id.clone())).as_ref() != Some(id) {
-            dispatch.dispatch(Action::Fail(UNSTORED_PROGRESS.into()));
+            dispatch.dispatch(Action::Warn(Unstored::Progress));
         }
     });
 }

@@ -11,9 +11,9 @@ use crate::words::{OPEN_A_FILE, SAVE_AS_A_FILE, SCRIPT_LABEL};
 use dynamo_session::course::outdated;
 use dynamo_session::files::{Unreadable, applying};
 use dynamo_session::selection::tool::Tool;
-use dynamo_session::session::{Action, Navigate, Select, Session, Stored};
+use dynamo_session::session::{Action, Navigate, Select, Session, Stored, Unstored};
 use dynamo_session::storage::library::Entry;
-use dynamo_session::storage::workspace::{UNSTORED, Workspace};
+use dynamo_session::storage::workspace::Workspace;
 use dynamo_sim::ParseError;
 use dynamo_sim::script::END_OF_LINE;
 use web_sys::HtmlTextAreaElement;
@@ -120,7 +120,7 @@ pub(crate) fn RunText(props: &RunTextProps) -> Html {
                 </div>
                 if is_unstored && Surface::of(&dispatch.session()).stores {
                     <div class="work-warning is-list">
-                        <span role="alert">{ UNSTORED }</span>
+                        <span role="alert">{ Unstored::Run.warning() }</span>
                         { file_button(Tool::Work.name(), |dispatch| dispatch.dispatch(Select::Tool(Some(Tool::Work)))) }
                     </div>
                 }

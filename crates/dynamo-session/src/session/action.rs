@@ -6,7 +6,7 @@ use dynamo_sim::{Command, Moment};
 
 use super::{
     Author, Branching, Clock, Explain, Hosting, Jump, Layers, Merge, Navigate, Playback,
-    Presenting, Replaying, Select, Session, Stored, Touring, UserInput,
+    Presenting, Replaying, Select, Session, Stored, Touring, Unstored, UserInput,
 };
 use crate::course::results::Results;
 use crate::course::study::Reader;
@@ -45,6 +45,8 @@ pub enum Action {
     Say(String),
     /// Shows a notice about a failure.
     Fail(String),
+    /// Warns that the browser has refused to store something.
+    Warn(Unstored),
     /// Dismisses the notice with this number.
     Quiet(u32),
     /// Merges stored results into those of the lesson with this ID.
@@ -131,7 +133,9 @@ impl Action {
             Author(action) => action.interrupts(),
             Hosting(action) => action.interrupts(),
             Stored(action) => action.interrupts(),
-            Select(_) | Say(_) | Fail(_) | Restore(..) | ForgetResults => Interrupts::Search,
+            Select(_) | Say(_) | Fail(_) | Warn(_) | Restore(..) | ForgetResults => {
+                Interrupts::Search
+            }
             // These interrupt playback themselves, once they have seen whether the picture moves.
             Now(_) | InTurn(_) | Playback(_) | Touring(_) => Interrupts::Search,
             Navigate(_) | Explain(_) | Branching(_) | Merge(_) | Read(_) | Presenting(_) | Undo
@@ -169,6 +173,7 @@ impl Session {
             Action::AvoidRace => self.avoid_race()?,
             Action::Say(text) => self.say(text, false),
             Action::Fail(text) => self.say(text, true),
+            Action::Warn(unstored) => self.warn_of(unstored),
             Action::Quiet(number) => {
                 self.parts.notice.take_if(|notice| notice.number == number);
                 self.pending.loading.dismiss(number);

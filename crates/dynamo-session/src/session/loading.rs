@@ -85,7 +85,14 @@ impl Loading {
             text += " Your action follows.";
         }
         let percent = Some(run.percent());
-        Some(Notice { number: job.notice, is_error: false, is_brief: false, text, percent })
+        Some(Notice {
+            number: job.notice,
+            is_error: false,
+            is_brief: false,
+            text,
+            percent,
+            unstored: None,
+        })
     }
 }
 

@@ -96,6 +96,7 @@ impl Session {
             | Action::Clock(_)
             | Action::Say(_)
             | Action::Fail(_)
+            | Action::Warn(_)
             | Action::Quiet(_) => {}
             _ => self.pending.replay = None,
         }

@@ -23,7 +23,7 @@ use dynamo_sim::history::{BranchTree, Place};
 use crate::course::study::Study;
 use crate::document::{Document, Handle};
 use crate::selection::tool::Tool;
-use crate::session::{Action, Author, Navigate, Notice, Select, Session, Stored};
+use crate::session::{Action, Author, Navigate, Notice, Select, Session, Stored, Unstored};
 use crate::storage::homework::Homework;
 use crate::storage::library::{
     Content, DocumentKind, DocumentStatus, Entry, Library, Scope, Version, is_untouched,
@@ -38,9 +38,6 @@ const OPEN: &str = "opened";
 /// In the tab's storage: which of these two documents were opened for editing.
 const EDITING: &str = "edited";
 
-/// The warning that comes with buttons to save a file and to make room.
-pub const UNSTORED: &str =
-    "This run is not saved, because this browser's storage is full or blocked.";
 const DELETED: &str = "Another tab has deleted this document.";
 const FORKED: &str =
     "Another tab has changed this document too. Both versions are under Tools, Your work.";
@@ -240,7 +237,7 @@ impl Workspace {
             session = self.warn(session);
         } else {
             self.warning = None;
-            session = without_notice(session, UNSTORED);
+            session = without_warning(session, Unstored::Run);
             if base.is_some_and(|it| it.id != version.id) {
                 session = session.reduce(Action::Fail(FORKED.into()));
             }
@@ -257,7 +254,7 @@ impl Workspace {
             Some((_, Some(warning))) => session = session.reduce(Stored::Warning(warning.clone())),
             Some((_, None)) => {}
             None => {
-                session = session.reduce(Action::Fail(UNSTORED.into()));
+                session = session.reduce(Action::Warn(Unstored::Run));
                 self.warning = Some((session.handle(), session.notice.clone()));
             }
         }
@@ -329,7 +326,7 @@ impl Workspace {
             handles.into_iter().fold(session.clone(), |next, it| next.reduce(Stored::Deleted(it)));
         if !self.id(next.handle()).is_some_and(|it| self.library.is_unstored(it)) {
             self.warning = None;
-            next = without_notice(next, UNSTORED);
+            next = without_warning(next, Unstored::Run);
         }
         next
     }
@@ -356,9 +353,11 @@ fn showing(entry: &Entry) -> Result<Action, String> {
 }
 
 /// Dismisses a warning that no longer holds.
-fn without_notice(session: Session, text: &str) -> Session {
+fn without_warning(session: Session, unstored: Unstored) -> Session {
     match &session.notice {
-        Some(notice) if notice.text == text => session.reduce(Action::Quiet(notice.number)),
+        Some(notice) if notice.unstored == Some(unstored) => {
+            session.reduce(Action::Quiet(notice.number))
+        }
         _ => session,
     }
 }

@@ -4,9 +4,9 @@
 use std::collections::BTreeMap;
 
 use dynamo_session::selection::tool::Tool;
-use dynamo_session::session::{Action, Navigate, Select};
+use dynamo_session::session::{Action, Navigate, Select, Unstored};
 use dynamo_session::storage::library::{DocumentStatus, Scope, Storage, old_id};
-use dynamo_session::storage::workspace::{Arrival, UNSTORED};
+use dynamo_session::storage::workspace::Arrival;
 
 use super::browser::{Fake, Tab};
 use super::{EXAMPLE, PUT, titles};
@@ -128,7 +128,7 @@ fn a_tab_of_the_old_release_keeps_its_document_and_the_edit_that_did_not_fit() {
 
     let mut tab = Tab::load(storage, "#free", Arrival::Reload);
 
-    assert_eq!((tab.editing(), tab.notice()), (Some("Week 7"), UNSTORED));
+    assert_eq!((tab.editing(), tab.notice()), (Some("Week 7"), Unstored::Run.warning()));
     assert!(tab.reload(Arrival::Reload).session.text().contains("crash n2"));
     assert_eq!(tab.list().len(), 2);
 }
@@ -151,7 +151,7 @@ fn without_room_for_copies_all_old_documents_open_and_deleting_one_makes_room() 
     assert_eq!(tab.act(Action::Undo).list(), list);
     assert!(old_keys.iter().all(|(name, text)| storage.shared().get(name) == Some(text)));
 
-    assert_eq!(tab.command("crash n1").notice(), UNSTORED);
+    assert_eq!(tab.command("crash n1").notice(), Unstored::Run.warning());
     assert_eq!(tab.delete(&list[1].id).delete(&list[2].id).notice(), "");
     storage.quota.set(None);
     drop(visit(&storage));

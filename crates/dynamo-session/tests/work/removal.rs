@@ -3,9 +3,8 @@
 use std::collections::BTreeMap;
 
 use dynamo_session::selection::tool::Tool;
-use dynamo_session::session::{Action, Author, Navigate, Select};
+use dynamo_session::session::{Action, Author, Navigate, Select, Unstored};
 use dynamo_session::storage::library::{DocumentStatus, Scope, Storage};
-use dynamo_session::storage::workspace::UNSTORED;
 
 use super::browser::Tab;
 use super::lecture::week;
@@ -84,7 +83,7 @@ fn all_untitled_runs_are_deleted_at_once_and_one_undo_restores_them() {
 fn deleting_all_untitled_runs_makes_room_for_the_one_that_did_not_fit() {
     let mut tab = with_many_runs();
     tab.storage.leave_room(0);
-    assert_eq!(tab.command("crash n1").notice(), UNSTORED);
+    assert_eq!(tab.command("crash n1").notice(), Unstored::Run.warning());
 
     tab.act(Select::Tool(Some(Tool::Work))).clear_untitled();
 

@@ -8,18 +8,15 @@ use std::rc::Rc;
 
 use serde::{Deserialize, Serialize};
 
-use super::{FORKED, Workspace, without_notice};
+use super::{FORKED, Workspace, without_warning};
 use crate::document::Handle;
 use crate::document::step_ids::{StepIds, StepLocation};
 use crate::document::unapplied::{StepEdit, StepEdits};
-use crate::session::{Action, Session, Stored};
+use crate::session::{Action, Session, Stored, Unstored};
 use crate::storage::library::{Entry, Revision, Scope, Version};
 
 /// Before a document's ID. The tab has this key only while the browser refuses it.
 const EDITS: &str = "edits.";
-
-const REFUSED: &str = "This edit is not saved, because this browser's storage is full or blocked. \
-    To make room, delete a document under Tools, Your work.";
 
 /// The stored form.
 #[derive(Serialize, Deserialize)]
@@ -130,9 +127,9 @@ impl Workspace {
         // A document that is not stored has a warning of its own.
         let is_news = !known.is_refused && !self.library.is_unstored(&synced.version.id);
         if !synced.is_refused {
-            session = without_notice(session, REFUSED);
+            session = without_warning(session, Unstored::Edit);
         } else if is_news {
-            session = session.reduce(Action::Fail(REFUSED.into()));
+            session = session.reduce(Action::Warn(Unstored::Edit));
         }
         self.step_edits.synced.insert(handle, synced);
         session
