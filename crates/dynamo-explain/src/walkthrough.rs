@@ -44,7 +44,7 @@ pub struct Walkthrough {
     pub result: Option<EventId>,
     /// Why it ended as it did: the cause, and then the mechanism.
     pub answer: String,
-    /// How it ended, in one sentence that names no fault.
+    /// How it ended, as a clause that names no fault: `the put succeeded because …`.
     pub outcome: String,
     /// The faults that the answer names.
     pub faults: Vec<Origin>,
@@ -120,7 +120,15 @@ impl Walkthrough {
         let outcome = writer.outcome(run);
         let (answer, faults) = writer.opening(&outcome);
         let result = writer.result();
-        Some(Walkthrough { started, result, answer, outcome: outcome.text, faults, steps, quorums })
+        Some(Walkthrough {
+            started,
+            result,
+            answer,
+            outcome: outcome.clause,
+            faults,
+            steps,
+            quorums,
+        })
     }
 }
 

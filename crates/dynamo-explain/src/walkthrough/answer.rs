@@ -17,25 +17,34 @@ use crate::steps::naming::{Naming, Style};
 /// That sentence.
 pub(super) struct Outcome {
     pub text: String,
+    /// The same as a part of another sentence.
+    pub clause: String,
     /// Whether it only says that the request had its quorum.
     pub is_ordinary: bool,
 }
 
 impl Writer<'_> {
     pub(super) fn outcome(&self, run: &Run) -> Outcome {
-        let of_request = |rest: String| format!("The {} {rest}.", self.verb());
         let special = match &self.account.ended {
-            None => Some(of_request("is still in flight".into())),
-            Some((_, Ended::Stored)) => self.special_put().map(of_request),
+            None => Some("is still in flight".into()),
+            Some((_, Ended::Stored)) => self.special_put(),
+            Some((_, Ended::Found { .. })) if let Some(flag) = self.flag() => {
+                let clause = opening::result(self.view, flag);
+                return Outcome { text: format!("{clause}."), clause, is_ordinary: false };
+            }
             Some((_, Ended::Found { .. })) => self.special_get(run),
             Some((_, ended)) => {
                 let setback = setback_predicate(ended).unwrap_or_default();
-                Some(of_request(format!("{setback} because {}", self.lack(ended))))
+                Some(format!("{setback} because {}", self.lack(ended)))
             }
         };
-        match special {
-            Some(text) => Outcome { text, is_ordinary: false },
-            None => Outcome { text: of_request(self.ordinary()), is_ordinary: true },
+        let is_ordinary = special.is_none();
+        let predicate = special.unwrap_or_else(|| self.ordinary());
+        let verb = self.verb();
+        Outcome {
+            text: format!("The {verb} {predicate}."),
+            clause: format!("the {verb} {predicate}"),
+            is_ordinary,
         }
     }
 
@@ -110,13 +119,10 @@ impl Writer<'_> {
                 .is_some_and(|(own, other)| own.includes(&other))
     }
 
-    /// The sentence for a get that has returned anything but one ordinary version.
+    /// What a get has returned, if that is anything but one ordinary version.
     fn special_get(&self, run: &Run) -> Option<String> {
         let found = self.found().unwrap_or_default();
         let reason = match found[..] {
-            _ if let Some(flag) = self.flag() => {
-                return Some(opening::of_flag(self.view, flag, &[]));
-            }
             [] => format!(" because {}", self.emptiness(run)?),
             [put] if let Some(discard) = self.discard(put).filter(|it| it.winner == put) => {
                 let lost = self.name(&[discard.write]);
@@ -124,7 +130,7 @@ impl Writer<'_> {
             }
             [put] if self.is_delete(put) => {
                 return Some(format!(
-                    "The get found no value because {} had deleted the key ({}).",
+                    "found no value because {} had deleted the key ({})",
                     put.client,
                     self.name(&found)
                 ));
@@ -133,9 +139,9 @@ impl Writer<'_> {
                 ", whose put was not confirmed, because a replica returns what it has".into()
             }
             [_] => return None,
-            _ => return Some(opening::of_siblings(self.view, self.audit, &found)),
+            _ => return Some(opening::returned_siblings(self.view, self.audit, &found)),
         };
-        Some(format!("The get returned {}{reason}.", self.name(&found)))
+        Some(format!("returned {}{reason}", self.name(&found)))
     }
 
     fn is_delete(&self, put: RequestId) -> bool {

@@ -43,7 +43,8 @@ pub fn of_flag(view: &View, flag: &Flag, causes: &[Cause]) -> String {
     }
 }
 
-fn result(view: &View, flag: &Flag) -> String {
+/// A wrong result as a clause, which starts with the name of its client.
+pub(crate) fn result(view: &View, flag: &Flag) -> String {
     let name = |put| Naming::new(view, Style::Tombstones).of_put(put);
     let client = flag.request.client;
     match flag.anomaly {
@@ -179,6 +180,11 @@ pub(crate) fn rivals(audit: &Audit, puts: &[RequestId]) -> Option<(RequestId, Re
 
 /// A get that returned the versions of several puts.
 pub(crate) fn of_siblings(view: &View, audit: &Audit, puts: &[RequestId]) -> String {
+    format!("The get {}.", returned_siblings(view, audit, puts))
+}
+
+/// The same without its subject.
+pub(crate) fn returned_siblings(view: &View, audit: &Audit, puts: &[RequestId]) -> String {
     let name = |put| Naming::new(view, Style::Tombstones).of_put(put);
     let cause = match rivals(audit, puts) {
         Some((put, rival)) => {
@@ -186,5 +192,5 @@ pub(crate) fn of_siblings(view: &View, audit: &Audit, puts: &[RequestId]) -> Str
         }
         None => "their clocks are concurrent".into(),
     };
-    format!("The get returned siblings because {cause}.")
+    format!("returned siblings because {cause}")
 }

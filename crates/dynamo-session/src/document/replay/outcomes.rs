@@ -60,7 +60,7 @@ impl Outcomes {
             return Some(format!("{}’s get returns {other} instead of {own}", id.client));
         }
         Some(match self.runs[1].walkthrough(replay, id) {
-            Some(steps) => steps.outcome.replacen("The ", "the ", 1).trim_end_matches('.').into(),
+            Some(steps) => steps.outcome,
             None => "this request is never sent".into(),
         })
     }
