@@ -7,7 +7,7 @@ use dynamo_session::address;
 use dynamo_session::course::progress::lessons;
 use dynamo_session::course::search::{self, Correction, Entry, Hit, Index, Place};
 use dynamo_session::course::study::Reader;
-use dynamo_session::session::{Action, Session, Touring};
+use dynamo_session::session::{Action, Jump, Session, Touring};
 use dynamo_session::tour::chapter::Chapter;
 use dynamo_session::tour::examples::RUNS;
 use dynamo_sim::script::{COMMANDS, SETTINGS, standard_term};
@@ -280,7 +280,7 @@ fn a_step_that_is_looked_up_becomes_progress_only_once_the_reader_acts() {
 #[test]
 fn a_chapter_that_is_looked_up_becomes_progress_only_once_the_reader_acts() {
     for chapter in Chapter::all() {
-        let session = from_search(&format!("#chapter={}", chapter.name())).at_result();
+        let session = from_search(&format!("#chapter={}", chapter.name())).reduce(Jump::ToResult);
         assert!(session.has_only_looked(), "{chapter:?}");
         assert!(!session.reduce(Touring::Next).has_only_looked(), "{chapter:?}");
     }

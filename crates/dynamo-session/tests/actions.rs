@@ -9,7 +9,7 @@ use dynamo_analysis::requests::latest_request;
 use dynamo_core::NodeId;
 use dynamo_lessons::Tab;
 use dynamo_session::commands::presets::Preset;
-use dynamo_session::session::{Action, Clock, Playback, Select, Session};
+use dynamo_session::session::{Action, Clock, Jump, Playback, Select, Session};
 use dynamo_sim::reach;
 use dynamo_sim::trace::Ended;
 use dynamo_testkit::basket;
@@ -58,7 +58,8 @@ fn a_crash_in_a_put_moves_its_result() {
     let put = Session::default().reduce(command("c1 put basket milk via n1"));
     for state in [put.reduce(Playback::Pause), put] {
         assert!(
-            statuses(&state.reduce(aimed("crash n3")).at_result()).contains(&ReplicaStatus::Hint)
+            statuses(&state.reduce(aimed("crash n3")).reduce(Jump::ToResult))
+                .contains(&ReplicaStatus::Hint)
         );
     }
 }
@@ -214,7 +215,7 @@ fn a_click_on_put_leaves_the_data_as_it_is_until_a_node_stores_it() {
         .map(|line| animated(&Session::default(), command(line)));
     let put = milk.reduce(command("put basket tea"));
     assert!(now(&put).has_data_of(&now(&milk)));
-    for other in [put.at_result(), milk.reduce(command("wipe n1")), jam] {
+    for other in [put.reduce(Jump::ToResult), milk.reduce(command("wipe n1")), jam] {
         assert!(!now(&other).has_data_of(&now(&milk)));
     }
 }

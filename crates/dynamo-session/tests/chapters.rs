@@ -6,7 +6,7 @@ use dynamo_core::{ClientId, NodeId};
 use dynamo_scene::layout::Size;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::selection::Mode;
-use dynamo_session::session::{Action, Clock, Playback, Select, Session, Touring, UserInput};
+use dynamo_session::session::{Action, Clock, Jump, Playback, Select, Session, Touring, UserInput};
 use dynamo_session::shown::ring_data::{Frame, RingData};
 use dynamo_session::tour::chapter::Chapter;
 use dynamo_session::tour::insight::Insight;
@@ -150,8 +150,10 @@ fn more_tokens_in_free_play_are_compared_with_one_hashed_token() {
 
 #[test]
 fn twice_the_weight_gives_a_node_about_twice_the_share() {
-    let session =
-        after(&enter(Chapter::Scaling).at_result(), Action::InTurn(UserInput::Tokens(128)));
+    let session = after(
+        &enter(Chapter::Scaling).reduce(Jump::ToResult),
+        Action::InTurn(UserInput::Tokens(128)),
+    );
     let view = view(&after(&session, Action::in_turn(Preset::Weight(NodeId(2), 2))));
     let own = f64::from(share(&view.ring, NodeId(2)));
     assert!((1.7..2.3).contains(&(own / ((100.0 - own) / 4.0))), "{own}");

@@ -6,6 +6,7 @@ use dynamo_session::commands::offers::{
     is_offered, obstacle, quorum_limits, removable, slow_replica,
 };
 use dynamo_session::commands::presets::Preset;
+use dynamo_session::session::Jump;
 use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::randomness::Seed;
 use dynamo_sim::script::COMMANDS;
@@ -115,6 +116,6 @@ fn the_simulator_accepts_every_command_that_is_offered() {
         assert_eq!(run.index().steps.cues(), anew.index().steps.cues(), "seed {seed}");
         assert_eq!(run.audit().flags(), anew.audit().flags(), "seed {seed}");
         let session = opened(&run.get().script().to_string());
-        assert_recovers(&session.paused_at(Moment::at(now + Duration::millis(1))));
+        assert_recovers(&session.reduce(Jump::PauseAt(Moment::at(now + Duration::millis(1)))));
     }
 }

@@ -5,7 +5,7 @@ use dynamo_core::NodeId;
 use dynamo_lab::health::variant::Variant;
 use dynamo_session::course::study::Reader;
 use dynamo_session::selection::{Mode, why};
-use dynamo_session::session::{Action, Branching, Clock, Explain, Playback, Select, Session};
+use dynamo_session::session::{Action, Branching, Clock, Explain, Jump, Playback, Select, Session};
 use dynamo_session::shown::health::Report;
 use dynamo_session::shown::pair::{Cache, beside};
 use dynamo_session::shown::ring_data::RingData;
@@ -72,7 +72,7 @@ fn a_goal_that_only_the_variant_reaches_earns_no_point() {
         assert_eq!(back.document.variant(), Some(SLOPPY), "a lesson keeps its comparison");
 
         let solved = back.reduce(driver::command("set mode=sloppy"));
-        assert_eq!(percent(&solved.paused_at(Moment::at(Time(8_000_000)))), 100.0);
+        assert_eq!(percent(&solved.reduce(Jump::PauseAt(Moment::at(Time(8_000_000))))), 100.0);
     }
 }
 

@@ -13,7 +13,7 @@ use dynamo_scene::search;
 use dynamo_scene::sequence_diagram::{Context, Events, Page, Scope};
 use dynamo_scene::shape::Shape;
 use dynamo_scene::svg::Picture;
-use dynamo_session::session::{Action, Navigate, Session, UserInput};
+use dynamo_session::session::{Action, Jump, Navigate, Session, UserInput};
 use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::trace::EventId;
 use dynamo_sim::{Moment, Script, Time, TraceEvent};
@@ -111,7 +111,9 @@ fn the_pages_have_exactly_the_messages_of_the_key() {
 #[test]
 fn any_past_message_can_be_dropped_or_delayed_and_undo_returns() {
     let script: Script = HANDOFF.parse().unwrap();
-    let before = Session::default().reduce(Navigate::Open(Box::new(script.into()))).paused_at(END);
+    let before = Session::default()
+        .reduce(Navigate::Open(Box::new(script.into())))
+        .reduce(Jump::PauseAt(END));
     for id in messages(&before.document.run) {
         let name = before.document.run.get().trace().message(id).unwrap().0.clone();
         let fate = |it: &Session| {

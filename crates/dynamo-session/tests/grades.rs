@@ -4,7 +4,7 @@ use dynamo_lessons::practice::PracticeSet;
 use dynamo_session::course::results::Results;
 use dynamo_session::course::study::{Reader, Study};
 use dynamo_session::course::task::{GradedTask, Practice};
-use dynamo_session::session::{Action, Navigate, Playback, Session, UserInput};
+use dynamo_session::session::{Action, Jump, Navigate, Playback, Session, UserInput};
 use dynamo_sim::{Moment, Time};
 
 const LESSON: &str = "the-hint-that-comes-home";
@@ -34,7 +34,7 @@ fn solved(session: &Session) -> Session {
         session.reduce(Action::Now(UserInput::Verbatim(it.parse().expect(it))))
     };
     let session = commands.iter().fold(session.clone(), act);
-    let session = session.paused_at(Moment::at(Time(20_000_000)));
+    let session = session.reduce(Jump::PauseAt(Moment::at(Time(20_000_000))));
     assert!(session.is_step_over());
     session
 }

@@ -1,7 +1,7 @@
 //! A page that drives its embed.
 
 use dynamo_session::host::{Reported, RequestResult, act, act_verbatim};
-use dynamo_session::session::{Playback, Session};
+use dynamo_session::session::{Jump, Playback, Session};
 use dynamo_sim::{Moment, Time};
 
 use crate::integration::driver::{asked, opened, script, submitted};
@@ -34,7 +34,7 @@ fn a_command_plays_as_a_click_and_its_result_waits_for_the_playhead() {
         assert_eq!(script(&next), script(&clicked));
         assert_eq!(next.player.is_playing(), clicked.player.is_playing());
         assert_eq!(results(reported, &next), "");
-        session = next.at_result();
+        session = next.reduce(Jump::ToResult);
         assert_eq!(results(reported, &session), expected);
     }
 }

@@ -3,7 +3,7 @@
 #![cfg(not(target_arch = "wasm32"))]
 
 use dynamo_core::{Key, NodeId};
-use dynamo_session::session::{Action, Session, Touring};
+use dynamo_session::session::{Action, Jump, Session, Touring};
 use dynamo_session::tour::chapter::Chapter;
 use dynamo_session::tour::insight::{Insight, Piece, pieces};
 use dynamo_sim::trace::{Access, Ended};
@@ -118,7 +118,8 @@ pub fn assert_true(session: &Session) -> Insight {
 
 #[test]
 fn the_text_follows_a_detour_and_waits_for_a_result() {
-    let start = Session::default().reduce(Touring::Chapter(Chapter::Handoff)).at_result();
+    let start =
+        Session::default().reduce(Touring::Chapter(Chapter::Handoff)).reduce(Jump::ToResult);
     let crash =
         |it: Session, node| it.reduce(Action::in_turn(dynamo_sim::Command::Crash(NodeId(node))));
     assert_eq!(assert_true(&crash(start.clone(), 5)).heading, "n5 is down");
@@ -127,20 +128,21 @@ fn the_text_follows_a_detour_and_waits_for_a_result() {
     let crashed = start.reduce(Touring::Next);
     let put =
         Action::in_turn("c1 put basket tea via n4".parse::<dynamo_sim::Command>().expect("a put"));
-    let without = crash(crashed.clone(), 1).reduce(put).at_result();
+    let without = crash(crashed.clone(), 1).reduce(put).reduce(Jump::ToResult);
     assert_eq!(assert_true(&without).heading, "The put succeeded without n1, n2 and n3");
 
     let race = start
         .reduce(Touring::Chapter(Chapter::Quorums))
-        .at_result()
+        .reduce(Jump::ToResult)
         .reduce(Touring::Next)
-        .at_result();
+        .reduce(Jump::ToResult);
     let view = race.document.run.get().view_at(race.playhead());
     let release = dynamo_sim::hold::held(&view)
         .find_map(|(id, _)| dynamo_session::trace::hold::release(&view, id));
-    let mut released = race.reduce(Action::in_turn(release.expect("a held write"))).at_result();
+    let mut released =
+        race.reduce(Action::in_turn(release.expect("a held write"))).reduce(Jump::ToResult);
     if released.suggestion().is_some_and(|it| it.label == "let time pass") {
-        released = released.reduce(Touring::Next).at_result();
+        released = released.reduce(Touring::Next).reduce(Jump::ToResult);
     }
     assert_eq!(assert_true(&released).heading, "The slow message has arrived");
 

@@ -2,7 +2,7 @@
 
 use dynamo_explain::phrases::Names;
 use dynamo_session::course::predicted::Predicted;
-use dynamo_session::session::{Action, Navigate, Session};
+use dynamo_session::session::{Action, Jump, Navigate, Session};
 use dynamo_session::shown::ring_data::{Frame, RingData};
 use dynamo_session::tour::examples;
 use dynamo_session::trace::shared::SharedRun;
@@ -17,7 +17,7 @@ fn figure_3() -> &'static str {
 }
 
 fn at_end(session: &Session) -> Session {
-    session.paused_at(Moment::at(session.document.run.horizon()))
+    session.reduce(Jump::PauseAt(Moment::at(session.document.run.horizon())))
 }
 
 /// The names of the versions of `basket`.

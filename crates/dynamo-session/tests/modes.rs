@@ -9,7 +9,7 @@ use dynamo_session::commands::merkle::MerkleStep;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::selection::Mode;
 use dynamo_session::selection::topic::Topic;
-use dynamo_session::session::{Action, Navigate, Playback, Select, Session, UserInput};
+use dynamo_session::session::{Action, Jump, Navigate, Playback, Select, Session, UserInput};
 use itertools::Itertools;
 
 use super::driver::shapes::Picture;
@@ -27,11 +27,12 @@ const PLAYED: [&[&str]; 7] = [
 ];
 
 fn press(session: &Session, input: impl Into<UserInput>) -> Session {
-    session.reduce(Action::in_turn(input)).at_result()
+    session.reduce(Action::in_turn(input)).reduce(Jump::ToResult)
 }
 
 fn played(lines: &[&str], topic: Topic) -> Session {
-    let click = |session: Session, line: &&str| session.reduce(command(line)).at_result();
+    let click =
+        |session: Session, line: &&str| session.reduce(command(line)).reduce(Jump::ToResult);
     lines.iter().fold(Session::default(), click).reduce(Select::Topic(topic))
 }
 
@@ -114,8 +115,9 @@ fn each_mode_works_with_what_the_others_have_left() {
             };
         }
         let last = session.reduce(Select::Topic(Topic::OneKey)).reduce(Select::Focus(key()));
-        let last =
-            press(&last, Preset::CrashReplica).reduce(command("c1 put basket jam")).at_result();
+        let last = press(&last, Preset::CrashReplica)
+            .reduce(command("c1 put basket jam"))
+            .reduce(Jump::ToResult);
         assert_eq!(view(&last).nodes.values().flat_map(|node| node.hints()).count(), 1);
     }
 }
@@ -147,7 +149,8 @@ fn gossip_shows_the_end_of_a_suspicion_only_to_whoever_watched_it() {
         let late = played(&[before, &outage].concat(), Topic::Gossip);
         assert_eq!(caption(&late), caption(&played(before, Topic::Gossip)));
     }
-    let watched = played(&outage[..2], Topic::Gossip).reduce(command(outage[2])).at_result();
+    let watched =
+        played(&outage[..2], Topic::Gossip).reduce(command(outage[2])).reduce(Jump::ToResult);
     assert_eq!(caption(&watched), "n3 has replied, so no node suspects it.");
 }
 

@@ -10,7 +10,7 @@ use dynamo_scene::layout::Size;
 use dynamo_scene::shape::{Item, Shape};
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::document::player::Speed;
-use dynamo_session::session::{Action, Clock, Playback, Session, Touring, UserInput};
+use dynamo_session::session::{Action, Clock, Jump, Playback, Session, Touring, UserInput};
 use dynamo_session::tour::chapter::Chapter;
 use dynamo_session::trace::order::Way;
 use itertools::Itertools;
@@ -28,7 +28,9 @@ fn sizes() -> [Size; 2] {
 /// Free play after a put and these commands, none of which was watched.
 fn unwatched(lines: &[&str]) -> Session {
     let lines = ["c1 put basket milk via n1"].iter().chain(lines);
-    lines.fold(Session::default(), |session, line| session.reduce(command(line)).at_result())
+    lines.fold(Session::default(), |session, line| {
+        session.reduce(command(line)).reduce(Jump::ToResult)
+    })
 }
 
 /// Asserts that a dial for a node runs down for as long as a caption is shown.
@@ -74,7 +76,7 @@ fn a_hint_flies_after_its_timeout_has_run_down() {
 #[test]
 fn a_hint_waits_for_its_scan_or_for_a_probe() {
     let hinted = unwatched(&["crash n3", PUT]);
-    let later = hinted.paused_at(dynamo_sim::Moment::at(dynamo_sim::Time(7_000_000)));
+    let later = hinted.reduce(Jump::PauseAt(dynamo_sim::Moment::at(dynamo_sim::Time(7_000_000))));
     for (before, text) in [
         (hinted, "n3 is back. n4 waits for its next hint scan."),
         (later, "n3 is back. n4 suspects n3 until its next probe."),
@@ -99,7 +101,7 @@ fn a_forwarder_and_a_strict_coordinator_wait_too() {
 #[test]
 fn a_forwarder_that_coordinates_no_longer_waits_for_its_forward() {
     let before = unwatched(&["crash n1", "crash n2", "crash n3"]);
-    let put = before.reduce(command("c1 put basket tea via n4")).at_result();
+    let put = before.reduce(command("c1 put basket tea via n4")).reduce(Jump::ToResult);
     let waits = put.document.run.index().steps.waits(before.playhead());
     let peers = waits.iter().map(|wait| wait.peers.iter().join(" ")).collect_vec();
     assert_eq!(peers, ["n1", "n2 n3"]);

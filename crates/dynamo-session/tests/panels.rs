@@ -6,7 +6,7 @@ use dynamo_core::NodeId;
 use dynamo_lessons::Tab;
 use dynamo_session::selection::panel::Panel;
 use dynamo_session::selection::tool::Tool;
-use dynamo_session::session::{Explain, Playback, Select, Session};
+use dynamo_session::session::{Explain, Jump, Playback, Select, Session};
 use dynamo_sim::trace::EventId;
 
 use super::driver::command;
@@ -15,7 +15,7 @@ const NODE: Option<Pick> = Some(Pick::Node(NodeId(1)));
 const WHY: Explain = Explain::Why(Question::Event(EventId(3)));
 
 fn after(selects: &[Select]) -> Session {
-    let played = Session::default().reduce(command("c1 put basket milk")).at_result();
+    let played = Session::default().reduce(command("c1 put basket milk")).reduce(Jump::ToResult);
     selects.iter().fold(played, |session, select| session.reduce(select.clone()))
 }
 

@@ -6,7 +6,7 @@ use dynamo_session::commands::forms::{OperationForm, Verb};
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::commands::proposal;
 use dynamo_session::course::study::Study;
-use dynamo_session::session::{Action, Navigate, Session, UserInput};
+use dynamo_session::session::{Action, Jump, Navigate, Session, UserInput};
 use dynamo_sim::randomness::{RandomBits, Seed};
 use dynamo_sim::script::Setting;
 use dynamo_sim::{Command, Moment};
@@ -51,7 +51,7 @@ fn solving(start: &Session, mut chance: RandomBits) -> Option<Vec<String>> {
             Action::InTurn(UserInput::Command(command)) => command.to_string(),
             other => format!("{other:?}"),
         });
-        session = Session::at_result(&session.reduce(action));
+        session = session.reduce(action).reduce(Jump::ToResult);
         let (run, study) = (session.document.run.get(), session.document.study()?);
         let end = Moment::end_of(run.script().horizon());
         if study.lesson.steps[study.step].goal_reached(&run, end).is_some() {

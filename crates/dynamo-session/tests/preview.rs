@@ -6,7 +6,7 @@ use dynamo_session::course::progress::lessons;
 use dynamo_session::course::study::{Reader, Study};
 use dynamo_session::course::task::GradedTask;
 use dynamo_session::files::opening;
-use dynamo_session::session::{Action, Navigate, Playback, Presenting, Session};
+use dynamo_session::session::{Action, Jump, Navigate, Playback, Presenting, Session};
 use dynamo_session::trace::order::Way;
 use dynamo_sim::{Moment, Time};
 use dynamo_testkit::released::sample;
@@ -46,7 +46,7 @@ fn every_lesson_plays_as_usual_up_to_its_first_exercise() {
         for step in 0..first {
             let [whole, preview] = [&whole, &preview].map(|session| {
                 let session = session.reduce(Action::Read(Reader::Turns(step)));
-                session.reduce(Action::Read(Reader::GoesOn)).at_result()
+                session.reduce(Action::Read(Reader::GoesOn)).reduce(Jump::ToResult)
             });
             assert_eq!(preview.playhead(), whole.playhead(), "{} {step}", entry.name);
             assert_eq!(preview.caption(), whole.caption(), "{} {step}", entry.name);

@@ -8,7 +8,7 @@ use dynamo_scene::layout::Size;
 use dynamo_scene::stage::{GET_THROUGH, RELEASE};
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::selection::Mode;
-use dynamo_session::session::{Action, Clock, Playback, Select, Session, UserInput};
+use dynamo_session::session::{Action, Clock, Jump, Playback, Select, Session, UserInput};
 use dynamo_session::shown::ring_data::{Frame, RingData};
 use dynamo_session::status::Concern;
 use dynamo_session::trace::hold;
@@ -88,7 +88,7 @@ fn faults_joins_and_other_clients_act_at_the_moment_on_screen() {
     .0;
     let both = joining.reduce(Action::now(Preset::AddNode));
     assert!(last_command_at(&both).time.0 <= joining.playhead().time.0 + 1_000);
-    assert_eq!(view(&both.at_result()).ring.members().len(), 7);
+    assert_eq!(view(&both.reduce(Jump::ToResult)).ring.members().len(), 7);
 }
 
 #[test]
@@ -107,7 +107,7 @@ fn a_client_waits_for_its_response_and_a_compound_action_for_the_result() {
 fn a_fault_during_a_request_says_so() {
     let crashed = mid_put(&Session::default()).reduce(aimed("crash n1"));
     assert_eq!(caption(&crashed), "n1 crashes during c1’s put.");
-    let end = crashed.at_result();
+    let end = crashed.reduce(Jump::ToResult);
     assert_eq!(labels(&end)[..2], ["crash n1 during put", "put timeout"]);
     assert_eq!(labels(&clicked(&[PUT, "crash n1"])), ["put", "crash n1"]);
 }
@@ -116,7 +116,7 @@ fn a_fault_during_a_request_says_so() {
 fn a_held_write_makes_a_stale_read_until_it_is_released() {
     let start = clicked(&[PUT, "set r=1", "set w=1"]);
     // The message is selected in flight, or by the arrow that it has left.
-    for before in [mid_put(&start), start.reduce(aimed(PUT)).at_result()] {
+    for before in [mid_put(&start), start.reduce(aimed(PUT)).reduce(Jump::ToResult)] {
         let id = write_to(&before, 3);
         let held = play(before.reduce(Action::Now(UserInput::Hold(id))), |_| false).0;
         assert!(view(&held).under_way.is_empty() && status(&held, 3) == ReplicaStatus::Stale);
@@ -128,14 +128,14 @@ fn a_held_write_makes_a_stale_read_until_it_is_released() {
 
         let release = Action::now(hold::release(&view(&held), id).expect("a held message"));
         for state in [&held, &stale] {
-            let released = state.reduce(release.clone()).at_result();
+            let released = state.reduce(release.clone()).reduce(Jump::ToResult);
             assert_eq!(caption(&released), "Released: B reaches n3 at last.");
             assert_eq!(status(&released, 3), ReplicaStatus::Current);
         }
 
         let later = stale.reduce(Playback::Seek(Moment::at(Time(5_000_000))));
         assert_eq!(status(&later, 3), ReplicaStatus::Current);
-        let released = later.reduce(release).at_result();
+        let released = later.reduce(release).reduce(Jump::ToResult);
         assert!(caption(&released).starts_with("Released, but nothing changes: n3 has"));
         assert_eq!(labels(&released).last().expect("a step"), "release write");
     }
@@ -144,8 +144,9 @@ fn a_held_write_makes_a_stale_read_until_it_is_released() {
 #[test]
 fn a_held_message_has_its_buttons_at_any_size() {
     let put = clicked(&["set w=1", PUT]);
-    let first = put.reduce(Action::Now(UserInput::Hold(write_to(&put, 3)))).at_result();
-    let both = first.reduce(Action::Now(UserInput::Hold(write_to(&first, 2)))).at_result();
+    let first = put.reduce(Action::Now(UserInput::Hold(write_to(&put, 3)))).reduce(Jump::ToResult);
+    let both =
+        first.reduce(Action::Now(UserInput::Hold(write_to(&first, 2)))).reduce(Jump::ToResult);
     for (width, height) in [(775.0, 600.0), (360.0, 340.0)] {
         let frame = Frame { size: Size::new(width, height), has_power: true };
         let stops = |session: &Session, prefix: &str| {
@@ -167,7 +168,7 @@ fn a_repeated_action_takes_at_most_four_seconds() {
     let keys = Session::default()
         .reduce(Select::Mode(Mode::Keys))
         .reduce(Action::Now(UserInput::AddKeys(48)))
-        .at_result();
+        .reduce(Jump::ToResult);
     let gossip = clicked(&[PUT]).reduce(Select::Mode(Mode::Gossip));
     let add = Action::now(Preset::AddNode);
     for (start, action) in [
@@ -235,7 +236,7 @@ fn a_replica_that_stays_old_says_why_and_can_be_repaired() {
     assert_eq!(stale(&old).as_deref(), Some("n3 missed B. Its hint is on n4, which is down."));
     for line in ["repair n3", "c1 get basket via n3", "restart n4"] {
         let repaired = old.reduce(aimed(line));
-        assert_eq!(status(&repaired.at_result(), 3), ReplicaStatus::Current, "{line}");
+        assert_eq!(status(&repaired.reduce(Jump::ToResult), 3), ReplicaStatus::Current, "{line}");
     }
     let back = old.reduce(aimed("restart n4"));
     assert_eq!(stale(&back), None);

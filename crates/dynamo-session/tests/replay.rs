@@ -3,7 +3,7 @@
 use dynamo_core::{ClientId, RequestId};
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::commands::what_if::WhatIf;
-use dynamo_session::session::{Action, Playback, Replaying, Select, Session, UserInput};
+use dynamo_session::session::{Action, Jump, Playback, Replaying, Select, Session, UserInput};
 use dynamo_session::shown::replay::Comparison;
 use dynamo_session::trace::order::Way;
 use dynamo_session::trace::shared::SharedRun;
@@ -77,7 +77,7 @@ fn a_client_waits_for_its_own_response_although_the_user_has_not_waited_for_the_
     for line in [DOG, CAT] {
         session = session.reduce(aimed(line)).reduce(Playback::Pause);
     }
-    let session = after_all(&session.reduce(Playback::Toggle).at_result(), &[GET]);
+    let session = after_all(&session.reduce(Playback::Toggle).reduce(Jump::ToResult), &[GET]);
     let adopted = replayed(&session, premise(&[("w", "3")])).reduce(Replaying::Adopt);
     assert_eq!(most_siblings(&adopted), 1, "{}", script(&adopted));
 }

@@ -12,7 +12,7 @@ use dynamo_lab::risks::Risk;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::course::study::Reader;
 use dynamo_session::selection::Mode;
-use dynamo_session::session::{Action, Clock, Playback, Select, Session, UserInput};
+use dynamo_session::session::{Action, Clock, Jump, Playback, Select, Session, UserInput};
 use dynamo_session::shown::watch::Watch;
 use dynamo_session::status::{ClusterStatus, Concern};
 use dynamo_sim::{Moment, Time};
@@ -67,7 +67,7 @@ fn every_fault_has_its_remedy_at_once_and_is_named_when_the_picture_shows_it() {
         let remedy = &status.problems[0].remedies[0];
         assert_eq!(remedy.label, label);
         assert_eq!(summary(&pressed), "All nodes are up.");
-        assert_eq!(summary(&pressed.at_result()), headline);
+        assert_eq!(summary(&pressed.reduce(Jump::ToResult)), headline);
         assert!(!status.offers_recovery);
         assert_eq!(summary(&after(&pressed, Action::in_turn(remedy.command.clone()))), HEALTHY);
     }

@@ -7,7 +7,7 @@ use dynamo_core::{ClientId, NodeId, RequestId};
 use dynamo_session::document::player::Speed;
 use dynamo_session::host::{self, Reported};
 use dynamo_session::session::{
-    Action, Clock, Merge, Navigate, Playback, Select, Session, Stored, UserInput,
+    Action, Clock, Jump, Merge, Navigate, Playback, Select, Session, Stored, UserInput,
 };
 use dynamo_session::shown::watch::Watch;
 use dynamo_session::trace::order::Way;
@@ -71,7 +71,7 @@ fn longer_stories_have_the_script_of_a_patient_user() {
         assert!(labels(&expected).iter().any(|label| label == step), "{:?}", labels(&expected));
         for millis in PACES {
             assert_eq!(
-                script(&hasty(clicks, millis).at_result()),
+                script(&hasty(clicks, millis).reduce(Jump::ToResult)),
                 script(&expected),
                 "{millis} ms"
             );
@@ -207,8 +207,11 @@ fn a_reload_a_link_and_pause_lose_no_waiting_click() {
             new.reduce(Stored::Open { saved: Box::new(early.autosave()), is_own: true }),
             new.reduce(Stored::Open { saved: Box::new(early.saved()), is_own: true }),
             new.reduce(Navigate::OpenLink(Box::new(early.link()))),
-            paused.at_result(),
-            early.reduce(Navigate::Reset).reduce(Navigate::Revisit(early.handle())).at_result(),
+            paused.reduce(Jump::ToResult),
+            early
+                .reduce(Navigate::Reset)
+                .reduce(Navigate::Revisit(early.handle()))
+                .reduce(Jump::ToResult),
         ] {
             assert_eq!(
                 (script(&session), session.playhead()),
@@ -244,7 +247,7 @@ fn early_clicks_at_an_earlier_step_are_inserted_there() {
     let back = patient(&[Put(1), Get(1)]).reduce(Playback::GoTo(0));
     let inserted = press(&press(&back, Get(2)), Crash(N3));
     assert_eq!(labels(&inserted)[..4], ["put", "c2 get", "crash n3", "c1 get"]);
-    let slowly = press(&press(&back, Get(2)).at_result(), Crash(N3));
+    let slowly = press(&press(&back, Get(2)).reduce(Jump::ToResult), Crash(N3));
     assert_eq!(inserted.document.tree, slowly.document.tree);
 }
 

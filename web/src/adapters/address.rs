@@ -6,7 +6,7 @@ use dynamo_session::address::{self, fragment, lesson};
 use dynamo_session::course::progress::Next;
 use dynamo_session::document::route::{Route, part};
 use dynamo_session::host::figure;
-use dynamo_session::session::{Action, Clock, Hosting, Select, Session, Touring};
+use dynamo_session::session::{Action, Clock, Hosting, Jump, Select, Session, Touring};
 use dynamo_session::storage::workspace::Workspace;
 use dynamo_session::tour::chapter::{free_play, tour_cluster};
 use dynamo_sim::Setup;
@@ -94,7 +94,7 @@ fn caught_up(mut session: Session) -> Session {
         Action::Touring(Touring::Predict(it as usize))
     });
     for _ in 0..presses {
-        session = session.at_result().begun_by(press.clone());
+        session = session.reduce(Jump::ToResult).begun_by(press.clone());
     }
     let mut frames =
         0..if presses > 0 { u32::MAX } else { number("data-played").unwrap_or(0) / 20 };

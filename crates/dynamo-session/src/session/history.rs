@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use dynamo_sim::history::{Bookmark, Saved};
 
-use super::{Pending, Session};
+use super::{Jump, Pending, Session};
 use crate::document::activity::Activity;
 use crate::document::history::Snapshot;
 use crate::document::player::Player;
@@ -155,7 +155,7 @@ impl Session {
         if let Some(rest) = self.rest() {
             return rest.document.unrecorded(Bookmark { moment: rest.moment, ..bookmark });
         } else if self.player.has_stages() {
-            return self.at_result().autosave();
+            return self.reduce(Jump::ToResult).autosave();
         }
         let moment = self.player.stop().map_or(bookmark.moment, |stop| stop.end);
         self.document.unrecorded(Bookmark { moment, ..bookmark })

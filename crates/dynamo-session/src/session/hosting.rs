@@ -2,7 +2,7 @@
 
 use dynamo_sim::Moment;
 
-use super::{Interrupts, Session, UserInput};
+use super::{Interrupts, Jump, Session, UserInput};
 
 /// A change that the page around an embed, or a script, asks for.
 #[derive(Clone, Debug)]
@@ -37,6 +37,6 @@ impl Session {
 
     /// The state to draw in place of this one, until the first command, seek or playback.
     pub fn poster(&self) -> Option<Session> {
-        self.pending.poster.map(|moment| self.paused_at(moment))
+        self.pending.poster.map(|moment| self.reduce(Jump::PauseAt(moment)))
     }
 }

@@ -48,14 +48,4 @@ impl Session {
             }
         }
     }
-
-    /// Looks ahead to the result of the action that is playing.
-    pub fn at_result(&self) -> Session {
-        self.reduce(Jump::ToResult)
-    }
-
-    /// Looks at the run as it is at a moment.
-    pub fn paused_at(&self, moment: Moment) -> Session {
-        self.reduce(Jump::PauseAt(moment))
-    }
 }

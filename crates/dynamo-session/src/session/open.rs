@@ -9,7 +9,7 @@ use dynamo_sim::history::{Bookmark, Saved};
 use dynamo_sim::{Moment, Script, Setup};
 
 use super::presentation::Presentation;
-use super::{Action, Parts, Pending, Session, Stored, User};
+use super::{Action, Jump, Parts, Pending, Session, Stored, User};
 use crate::course::outdated;
 use crate::course::study::Study;
 use crate::document::activity::Activity;
@@ -306,7 +306,7 @@ impl Session {
 
     /// A file or a link must not reopen before the clicks that the picture has yet to reach.
     fn with_all_clicks(&self) -> Session {
-        if self.player.is_lagging() { self.at_result() } else { self.clone() }
+        if self.player.is_lagging() { self.reduce(Jump::ToResult) } else { self.clone() }
     }
 
     pub(super) fn bookmark(&self) -> Bookmark {

@@ -6,7 +6,7 @@ use dynamo_core::NodeId;
 use dynamo_explain::steps::StepSubject;
 use dynamo_sim::{Moment, View};
 
-use super::{Interrupts, Merge, Session, UserInput};
+use super::{Interrupts, Jump, Merge, Session, UserInput};
 use crate::document::activity::Activity;
 use crate::selection::tool::Tool;
 use crate::tour::chapter::Chapter;
@@ -162,7 +162,7 @@ impl Session {
     }
 
     fn judge(&self, prediction: Prediction, answer: usize, before: &View) -> Option<Guess> {
-        let (result, key) = (self.at_result(), self.selection.focus.as_ref()?);
+        let (result, key) = (self.reduce(Jump::ToResult), self.selection.focus.as_ref()?);
         let verdict = prediction.verdict(answer, before, &result.view(), key);
         Some(Guess { verdict, run: result.document.run.clone(), end: result.playhead() })
     }

@@ -12,7 +12,7 @@ use dynamo_sim::{Command, Moment, Script, Time};
 
 use crate::document::Document;
 use crate::selection::step_view::StepView;
-use crate::session::{Action, Explain, Session};
+use crate::session::{Action, Explain, Jump, Session};
 use crate::trace::index::{has_workload, workloads};
 use crate::trace::shared::SharedRun;
 use crate::words;
@@ -96,7 +96,7 @@ impl Report {
         if self.is_added {
             return self.clone();
         }
-        let paused = session.paused_at(session.playhead());
+        let paused = session.reduce(Jump::PauseAt(session.playhead()));
         Report::of(&paused, Some(self.clone())).unwrap_or_else(|| self.clone())
     }
 

@@ -6,7 +6,7 @@ use dynamo_scene::layout::Size;
 use dynamo_scene::shape::{Item, Touch};
 use dynamo_session::course::study::{Reader, Study};
 use dynamo_session::selection::Mode;
-use dynamo_session::session::{Action, Clock, Navigate, Select, Session, Touring, UserInput};
+use dynamo_session::session::{Action, Clock, Jump, Navigate, Select, Session, Touring, UserInput};
 use dynamo_session::shown::ring_data::{Frame, RingData};
 use dynamo_session::tour::chapter::Chapter;
 use dynamo_sim::Script;
@@ -16,7 +16,7 @@ use super::{END, HANDOFF, messages};
 
 fn open(text: &str) -> Session {
     let script: Script = text.parse().unwrap();
-    Session::default().reduce(Navigate::Open(Box::new(script.into()))).paused_at(END)
+    Session::default().reduce(Navigate::Open(Box::new(script.into()))).reduce(Jump::PauseAt(END))
 }
 
 /// Twenty keys on five nodes, and then these lines.
@@ -174,7 +174,7 @@ fn lesson(name: &str, step: usize) -> Session {
 #[test]
 fn a_put_during_a_join_shows_a_quorum_of_both_sets() {
     let session = lesson("a-node-joins", 4);
-    let session = session.paused_at(session.document.study().unwrap().ends(3));
+    let session = session.reduce(Jump::PauseAt(session.document.study().unwrap().ends(3)));
     let bar = words(&items(&session, Size::default()), "quorum.plate");
     for set in [["n1", "n2", "n3"], ["n5", "n1", "n2"]] {
         assert!(set.iter().filter(|it| bar.contains(**it)).count() >= 2, "{bar}");

@@ -10,7 +10,7 @@ use dynamo_session::commands::merkle::MerkleStep::{
     self, AddKeys, Compare, MissWrite, OneToken, Periodic, Wipe,
 };
 use dynamo_session::commands::merkle::{Experiment, too_many_tokens};
-use dynamo_session::session::Navigate;
+use dynamo_session::session::{Jump, Navigate};
 use dynamo_session::shown::ring_data::RingData;
 use dynamo_session::shown::trees::{self, Scope};
 
@@ -246,7 +246,7 @@ fn a_change_to_another_key_is_told_once_with_its_reason() {
         let key = first.selection.focus.as_ref().unwrap().as_str();
         let expected = reason.map(|why| format!("This uses “{key}”, because “basket” {why}."));
         assert_eq!(first.notice.as_ref().map(|notice| notice.text.clone()), expected);
-        assert!(press(&first.at_result()).notice.is_none());
+        assert!(press(&first.reduce(Jump::ToResult)).notice.is_none());
     }
 }
 

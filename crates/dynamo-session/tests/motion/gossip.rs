@@ -6,7 +6,7 @@ use dynamo_core::NodeId;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::selection::Mode;
 use dynamo_session::selection::topic::Topic;
-use dynamo_session::session::{Action, Clock, Select, Session, UserInput};
+use dynamo_session::session::{Action, Clock, Jump, Select, Session, UserInput};
 use itertools::Itertools;
 
 use super::modes::{EARLIER, Viewing, watch_twice};
@@ -75,7 +75,7 @@ fn hops_are_followed_with_the_keys_and_tokens_that_other_modes_have_left() {
     let inputs =
         [UserInput::AddKeys(48), UserInput::Tokens(128), Preset::Weight(NodeId(5), 2).into()];
     let before = inputs.into_iter().fold(gossip_after(&[]), |session, input| {
-        session.reduce(Action::InTurn(input)).at_result()
+        session.reduce(Action::InTurn(input)).reduce(Jump::ToResult)
     });
     for viewing in watch_twice(&before, &ADD_NODE, ANY_ACTION) {
         assert_followed(&viewing, 5);
@@ -94,7 +94,7 @@ fn the_news_stops_at_a_partition_and_continues_after_heal() {
     let split = gossip_after(&[]).reduce(Action::in_turn(Preset::Partition));
     let [first, _] = watch_twice(&split, &ADD_NODE, ANY_ACTION);
     assert_followed(&first, 3);
-    let stopped = split.reduce(ADD_NODE).at_result();
+    let stopped = split.reduce(ADD_NODE).reduce(Jump::ToResult);
     let far = gossip::latest(&view(&stopped)).expect("a change").uninformed.iter().join(" and ");
     assert_eq!(
         caption(&stopped),

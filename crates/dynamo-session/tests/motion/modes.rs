@@ -7,7 +7,7 @@ use dynamo_scene::stage::Layer;
 use dynamo_session::commands::merkle::MerkleStep;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::selection::Mode;
-use dynamo_session::session::{Action, Select, Session, UserInput};
+use dynamo_session::session::{Action, Jump, Select, Session, UserInput};
 use dynamo_session::shown::ring_data::{Frame, RingData};
 use dynamo_sim::TraceEvent;
 use itertools::Itertools;
@@ -73,7 +73,7 @@ fn add_keys(count: u16) -> Action {
 fn a_batch_and_the_keys_that_move_are_one_beat_each() {
     for earlier in EARLIER {
         let before = unwatched(earlier).reduce(Select::Mode(Mode::Keys));
-        let filled = before.reduce(add_keys(48)).at_result();
+        let filled = before.reduce(add_keys(48)).reduce(Jump::ToResult);
         // A join would wait for the node that is down.
         let change = if earlier == ["crash n4"] {
             command("restart n4")
@@ -91,7 +91,8 @@ fn a_batch_and_the_keys_that_move_are_one_beat_each() {
 
 #[test]
 fn the_other_clicks_of_all_keys_keep_their_limits() {
-    let filled = unwatched(&[]).reduce(Select::Mode(Mode::Keys)).reduce(add_keys(48)).at_result();
+    let filled =
+        unwatched(&[]).reduce(Select::Mode(Mode::Keys)).reduce(add_keys(48)).reduce(Jump::ToResult);
     for (before, action, limits) in [
         (&filled, command(PUT), [4_000, 2_500]),
         (&filled.reduce(command("crash n3")), command(PUT), [9_000, 4_000]),
@@ -128,9 +129,9 @@ fn only_the_first_search_of_a_repair_plays_level_by_level() {
     let batch = Recording::of(&empty, add_keys(150));
     assert!(batch.texts().len() == 2 && batch.millis() <= 4_000, "{:#?}", batch.lines());
     let after = |lines: &[&str]| {
-        lines
-            .iter()
-            .fold(batch.rest.clone(), |session, line| session.reduce(command(line)).at_result())
+        lines.iter().fold(batch.rest.clone(), |session, line| {
+            session.reduce(command(line)).reduce(Jump::ToResult)
+        })
     };
     let stale = after(&["snapshot n3", PUT, "restore n3", "restart n3"]);
     let wiped = after(&["wipe n3", "restart n3"]);

@@ -3,7 +3,7 @@
 use dynamo_analysis::pick::Pick;
 use dynamo_core::Key;
 use dynamo_scene::layout::Size;
-use dynamo_session::session::{Navigate, Playback, Select, Session, Touring};
+use dynamo_session::session::{Jump, Navigate, Playback, Select, Session, Touring};
 use dynamo_session::shown::ring_data::{Frame, RingData};
 use dynamo_session::tour::chapter::Chapter;
 use dynamo_sim::{Moment, Time};
@@ -73,7 +73,7 @@ fn a_blind_write_has_no_context_and_a_merge_has_both_siblings() {
     for size in PHONES {
         assert_eq!(contexts(&blind, size, "context.c2"), "no context");
         assert_eq!(contexts(&merging, size, "context.c1"), "replaces A B");
-        assert_eq!(contexts(&merging.at_result(), size, "context.c1"), "replaces A B");
+        assert_eq!(contexts(&merging.reduce(Jump::ToResult), size, "context.c1"), "replaces A B");
     }
 }
 

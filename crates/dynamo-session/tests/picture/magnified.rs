@@ -4,7 +4,7 @@ use std::f64::consts::TAU;
 
 use dynamo_core::Key;
 use dynamo_scene::shape::Point;
-use dynamo_session::session::UserInput;
+use dynamo_session::session::{Jump, UserInput};
 use dynamo_session::shown::ring_data::{Frame, Magnifier, RingData};
 
 use super::*;
@@ -43,7 +43,7 @@ fn hinted(setup: &str, key: &str) -> Session {
     let put = |value| command(&format!("c1 put {key} {value}"));
     let actions = [put("ab"), Action::in_turn(Preset::CrashReplica), put("cd")];
     let start = with_setup(&format!("{setup} exchange-every=never"));
-    actions.into_iter().fold(start, |session, action| session.reduce(action).at_result())
+    actions.into_iter().fold(start, |session, action| session.reduce(action).reduce(Jump::ToResult))
 }
 
 /// Checks the values of the primaries and the first fallback, and returns what overlaps.

@@ -13,7 +13,7 @@ use dynamo_scene::layout::{Size, angle_of};
 use dynamo_scene::shape::{Item, Point, Shape};
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::selection::Mode;
-use dynamo_session::session::{Action, Navigate, Select, Session, UserInput};
+use dynamo_session::session::{Action, Jump, Navigate, Select, Session, UserInput};
 use dynamo_session::shown::ring_data::{Frame, RingData};
 use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::{Moment, Time, TraceEvent, View};
@@ -307,7 +307,7 @@ fn every_dot_count_and_arrow_is_what_the_nodes_store_or_did() {
             let (now, new) = (view(&session), picture(&session, Mode::Keys, SIZES[0]));
             // In the middle of the action first, so that the inventory is also updated step by step.
             let half = Time(before.moment.time.0.midpoint(now.moment.time.0));
-            check(&session.paused_at(Moment::at(half)), &SIZES[..1]);
+            check(&session.reduce(Jump::PauseAt(Moment::at(half))), &SIZES[..1]);
             check(&session, &SIZES);
             let changes = |it: &View| (it.newest().history.len(), it.age, it.nodes.len());
             if changes(&now) == changes(&before) {
@@ -342,7 +342,7 @@ fn every_dot_count_and_arrow_is_what_the_nodes_store_or_did() {
 fn at(script: &str, seconds: f64) -> Session {
     let saved = format!("dynamo 1\n{script}\n").parse().expect("a script");
     let session = Session::default().begun_by(Navigate::Open(Box::new(saved)));
-    session.paused_at(Moment::at(Time((seconds * 1e6) as u64)))
+    session.reduce(Jump::PauseAt(Moment::at(Time((seconds * 1e6) as u64))))
 }
 
 #[test]
@@ -371,7 +371,7 @@ fn a_healthy_cluster_shows_no_damage_while_writes_are_in_flight() {
         Action::InTurn(UserInput::AddKeys(48)),
     );
     for millis in 0..170 {
-        let then = session.paused_at(Moment::at(Time(millis * 1_000)));
+        let then = session.reduce(Jump::PauseAt(Moment::at(Time(millis * 1_000))));
         let damage = then.document.run.placement(&view(&then), None).inventory.damage;
         assert_eq!(damage, Default::default(), "at {millis} ms");
     }
@@ -439,7 +439,7 @@ fn only_a_message_that_adds_data_looks_like_a_move() {
     let (mut moves, mut receivers) = (BTreeSet::new(), BTreeSet::new());
     for moment in sent.into_iter().filter(|it| it.time > Time(100_000)) {
         let items = [Mode::Key, Mode::Keys]
-            .map(|it| picture(&session.paused_at(moment), it, SIZES[0]).items);
+            .map(|it| picture(&session.reduce(Jump::PauseAt(moment)), it, SIZES[0]).items);
         let receiver = |line: &Item| {
             let sent = dynamo_sim::trace::EventId(line.id.split('.').nth(1)?.parse().ok()?);
             Some(run.get().trace().message(sent)?.0.to.to_string())
@@ -518,7 +518,7 @@ fn changes_that_waited_for_each_other_are_counted_from_before_the_first() {
     ] {
         let _case = Case(lines.join(", "));
         let session = after_all(&start, lines);
-        let session = session.paused_at(Moment::end_of(session.document.run.horizon()));
+        let session = session.reduce(Jump::PauseAt(Moment::end_of(session.document.run.horizon())));
         let now = view(&session);
         let change =
             session.document.run.placement(&now, None).rebalance.clone().expect("a change");
@@ -545,7 +545,7 @@ fn what_the_donors_of_a_join_lose_under_traffic_is_what_the_newcomer_gains() {
              at 200ms join n6\nuntil 20s"
         ));
         let end = Moment::at(Time(20_000_000));
-        let session = session.paused_at(end);
+        let session = session.reduce(Jump::PauseAt(end));
         let now = view(&session);
         let change = session.document.run.placement(&now, None).rebalance.clone().expect("a join");
         let gains = Vec::from_iter(now.nodes.keys().map(|node| change.gain(*node)));

@@ -10,7 +10,7 @@ use dynamo_core::NodeId;
 use dynamo_scene::layout::Size;
 use dynamo_session::commands::merkle::{Experiment, MerkleStep};
 use dynamo_session::selection::topic::Topic;
-use dynamo_session::session::{Action, Playback, Select, Session, UserInput};
+use dynamo_session::session::{Action, Jump, Playback, Select, Session, UserInput};
 use dynamo_session::status::{ClusterProblem, Concern};
 use dynamo_sim::reach::{are_connected, is_running};
 use dynamo_sim::{Command, View};
@@ -139,7 +139,7 @@ pub fn assert_agrees(session: &Session) -> Seen {
 fn assert_helps(session: &Session, problem: &ClusterProblem, dice: &mut Dice) {
     let remedy = &problem.remedies[dice.below(problem.remedies.len())];
     let pressed = session.reduce(Select::Topic(Topic::OneKey));
-    let pressed = pressed.reduce(Action::in_turn(remedy.command.clone())).at_result();
+    let pressed = pressed.reduce(Action::in_turn(remedy.command.clone())).reduce(Jump::ToResult);
     let (status, caption) = (status(&pressed), caption(&pressed));
     let says_why = [" failed", " fails", " times out", " cannot ", " waits", " lost"]
         .iter()
@@ -166,10 +166,12 @@ fn walk(seed: u64) -> Seen {
             1 | 2 => Action::InTurn(UserInput::Merkle(dice.pick(&steps))),
             _ => click(&session, &mut dice, number),
         };
-        session = session.reduce(action).at_result();
+        session = session.reduce(action).reduce(Jump::ToResult);
         // Under traffic, the status leaves the replicas out.
         if session.is_live() {
-            session = super::walks::later(&session, 1).reduce(command("workload off")).at_result();
+            session = super::walks::later(&session, 1)
+                .reduce(command("workload off"))
+                .reduce(Jump::ToResult);
         }
         session = session.reduce(Playback::Pause);
         seen.extend(assert_agrees(&session));

@@ -4,7 +4,7 @@ use dynamo_core::NodeId;
 use dynamo_scene::layout::Size;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::selection::{Mode, why};
-use dynamo_session::session::{Action, Explain, Navigate, Playback, Select, Session};
+use dynamo_session::session::{Action, Explain, Jump, Navigate, Playback, Select, Session};
 use dynamo_session::shown::Shown;
 use dynamo_session::shown::health::Report;
 use dynamo_session::shown::ring_data::{Frame, RingData};
@@ -88,8 +88,8 @@ fn an_accidental_race_is_one_click_from_the_script_of_a_patient_user() {
         let patient = after(&start, action.clone());
         let meant = after(&patient, command("crash n1"));
         let raced = waited(&start.reduce(action), 300).reduce(aimed("crash n1"));
-        assert_ne!(script(&raced.at_result()), script(&meant));
-        for state in [raced.at_result(), raced] {
+        assert_ne!(script(&raced.reduce(Jump::ToResult)), script(&meant));
+        for state in [raced.reduce(Jump::ToResult), raced] {
             assert!(state.race_offer().is_some());
             assert_eq!(state.reduce(command("crash n2")).race_offer(), None);
             let corrected = after(&state, Action::AvoidRace);

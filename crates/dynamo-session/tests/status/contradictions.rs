@@ -4,7 +4,7 @@ use dynamo_analysis::replicas::merged;
 use dynamo_core::NodeId;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::selection::Mode;
-use dynamo_session::session::{Action, Navigate, Playback, Select, Session, UserInput};
+use dynamo_session::session::{Action, Jump, Navigate, Playback, Select, Session, UserInput};
 
 use super::agreement::{WIDE, assert_agrees};
 use super::at_rest::texts;
@@ -83,7 +83,8 @@ fn a_change_that_cannot_move_its_keys_waits_in_every_mode() {
 fn a_weight_that_adds_keys_is_not_said_to_gain_little() {
     let inputs =
         [UserInput::AddKeys(48), Preset::AddNode.into(), Preset::Weight(NodeId(6), 2).into()];
-    let press = |session: Session, input| session.reduce(Action::InTurn(input)).at_result();
+    let press =
+        |session: Session, input| session.reduce(Action::InTurn(input)).reduce(Jump::ToResult);
     let caption = caption(&inputs.into_iter().fold(in_mode(Mode::Keys, &[]), press));
     assert!(caption.contains("%, but stores 14 more keys"), "{caption}");
 }

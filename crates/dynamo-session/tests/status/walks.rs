@@ -3,7 +3,7 @@
 use dynamo_check::cursor::CheckCursor;
 use dynamo_core::Duration;
 use dynamo_session::selection::Mode;
-use dynamo_session::session::{Action, Playback, Select, Session};
+use dynamo_session::session::{Action, Jump, Playback, Select, Session};
 use dynamo_session::status::Concern;
 use dynamo_sim::trace::Wait;
 use dynamo_sim::{Command, Moment, Status};
@@ -26,7 +26,7 @@ pub const SETTINGS: [&str; 8] = [
 ];
 
 pub fn later(session: &Session, seconds: u64) -> Session {
-    session.paused_at(Moment::at(session.playhead().time + Duration::seconds(seconds)))
+    session.reduce(Jump::PauseAt(Moment::at(session.playhead().time + Duration::seconds(seconds))))
 }
 
 /// Runs until convergence is due, and returns whether it holds. The status must say the same.
@@ -48,7 +48,7 @@ fn converges(session: &Session) -> bool {
 
 /// Recovers, and checks that the cluster is healthy as soon as playback rests, and stays so.
 pub fn assert_recovers(session: &Session) {
-    let recovered = session.reduce(RECOVER).at_result();
+    let recovered = session.reduce(RECOVER).reduce(Jump::ToResult);
     assert!(
         converges(&recovered) && status(&recovered).is_healthy(),
         "{:?}\n{}",
@@ -82,7 +82,7 @@ fn walk(seed: u64, setting: &str) -> Session {
     let (mut dice, mut session) = (Dice(seed), with_setup(&format!("textbook {setting}")));
     for number in 0..CLICKS {
         let action = click(&session, &mut dice, number);
-        session = waited(&session.reduce(action).at_result(), 200);
+        session = waited(&session.reduce(action).reduce(Jump::ToResult), 200);
         texts(&session.reduce(Select::Mode(dice.pick(&Mode::ALL))), PHONE, "");
     }
     session.reduce(command("workload off")).reduce(Playback::Pause)
@@ -100,7 +100,7 @@ fn with_default_settings_every_walk_recovers() {
                 session = session.reduce(Action::now(remedy.command.clone()));
             }
         }
-        converges(&session.at_result());
+        converges(&session.reduce(Jump::ToResult));
     }
 }
 
@@ -109,7 +109,9 @@ fn with_default_settings_every_walk_recovers() {
 fn with_other_settings_the_status_is_healthy_exactly_if_replicas_converge() {
     for seed in dynamo_seeds::seeds(SETTINGS.len() as u64) {
         converges(
-            &walk(seed, SETTINGS[seed as usize % SETTINGS.len()]).reduce(RECOVER).at_result(),
+            &walk(seed, SETTINGS[seed as usize % SETTINGS.len()])
+                .reduce(RECOVER)
+                .reduce(Jump::ToResult),
         );
     }
 }

@@ -4,7 +4,7 @@ use dynamo_lessons::Tab;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::selection::Mode;
 use dynamo_session::session::{
-    Action, Branching, Clock, Navigate, Playback, Select, Session, UserInput,
+    Action, Branching, Clock, Jump, Navigate, Playback, Select, Session, UserInput,
 };
 use dynamo_session::trace::order::Way;
 use dynamo_sim::Command;
@@ -247,7 +247,7 @@ fn random_clicks_rewinds_moves_and_edits_keep_steps_in_order() {
                 (kind, _) => {
                     let next = match kind % 2 {
                         0 => after(&session, Action::in_turn(new.clone())),
-                        _ => session.reduce(Action::in_turn(new.clone())).at_result(),
+                        _ => session.reduce(Action::in_turn(new.clone())).reduce(Jump::ToResult),
                     };
                     if next.document.tree != session.document.tree {
                         // A crash or restart takes the place of a later one that it makes pointless.

@@ -2,7 +2,7 @@
 
 use dynamo_lessons::{Act, plain};
 use dynamo_session::address::lesson;
-use dynamo_session::session::{Action, Session};
+use dynamo_session::session::{Action, Jump, Session};
 use dynamo_session::shown::exercise::{Control, Entries, controls};
 use regex_lite::Regex;
 
@@ -67,7 +67,7 @@ fn attempt(start: &Session, tip: &str, wait: &dyn Fn(&Session) -> Session) -> Se
             session = wait(&session.reduce(action));
         }
     }
-    session.at_result()
+    session.reduce(Jump::ToResult)
 }
 
 fn has_point(session: &Session) -> bool {
@@ -88,7 +88,8 @@ fn every_solution_gives_the_script_of_a_patient_student() {
             let tip = plain(step.hints.last().expect("a tip"));
             let _case = Case(format!("{}: {tip}", entry.name));
             let start = Session::default().reduce(lesson(&entry.name, index));
-            let patient = script(&attempt(&start, &tip, &Session::at_result));
+            let patient =
+                script(&attempt(&start, &tip, &|session: &Session| session.reduce(Jump::ToResult)));
             for millis in PACES {
                 let hasty = attempt(&start, &tip, &|session| waited(session, millis));
                 assert_eq!(script(&hasty), patient, "{millis} ms");

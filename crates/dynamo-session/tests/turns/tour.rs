@@ -1,6 +1,6 @@
 //! An early press in the tour skips the motion, and nothing else.
 
-use dynamo_session::session::{Playback, Session, Touring};
+use dynamo_session::session::{Jump, Playback, Session, Touring};
 use dynamo_session::tour::chapter::Chapter;
 use dynamo_session::trace::order::Way;
 
@@ -27,7 +27,7 @@ fn a_press_during_the_motion_shows_the_verdict_and_the_text_of_that_step() {
 #[test]
 fn the_opening_put_and_a_clicker_take_a_whole_step_with_each_press() {
     let opening = Session::default().reduce(Touring::Chapter(Chapter::Handoff));
-    let (mut quick, mut patient) = (opening.clone(), opening.at_result());
+    let (mut quick, mut patient) = (opening.clone(), opening.reduce(Jump::ToResult));
     assert_eq!(script(&opening.reduce(Touring::Next)), script(&patient.reduce(Touring::Next)));
     for _ in 0..3 {
         quick = quick.reduce(Playback::Page(Way::Forward));

@@ -5,7 +5,7 @@ use dynamo_session::address;
 use dynamo_session::course::progress::lessons;
 use dynamo_session::course::results::Results;
 use dynamo_session::course::study::Reader;
-use dynamo_session::session::{Action, Author, Playback, Session};
+use dynamo_session::session::{Action, Author, Jump, Playback, Session};
 use dynamo_session::storage::homework::Note;
 use dynamo_session::storage::workspace::Arrival;
 use dynamo_sim::history::Place;
@@ -77,7 +77,7 @@ fn a_reload_during_the_last_move_plays_it_again() {
     let mut tab = student(MERGE);
     tab.command(GET).change(|session| session.reduce(command(SOLVING_PUT)));
     assert!(results(tab.reload(Arrival::Reload)).right.is_empty());
-    assert_eq!(results(tab.change(Session::at_result)).right, [5]);
+    assert_eq!(results(tab.change(|it| it.reduce(Jump::ToResult))).right, [5]);
     assert!(stored(&tab).is_empty());
 }
 

@@ -144,7 +144,7 @@ impl Tab {
     pub fn act(&mut self, action: impl Into<Action>) -> &mut Tab {
         let action = action.into();
         if !self.workspace.intercept(&self.session, &action) {
-            self.change(|it| it.reduce(action)).change(Session::at_result);
+            self.change(|it| it.reduce(action)).change(|it| it.reduce(Jump::ToResult));
         }
         self
     }

@@ -6,7 +6,7 @@ use dynamo_session::course::results::Results;
 use dynamo_session::course::study::{Reader, Study};
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{
-    Action, Author, Branching, Clock, Navigate, Playback, Presenting, Session, UserInput,
+    Action, Author, Branching, Clock, Jump, Navigate, Playback, Presenting, Session, UserInput,
 };
 use dynamo_session::shown::ring_data::{Frame, RingData};
 use dynamo_session::trace::order::Way;
@@ -183,7 +183,8 @@ fn a_branch_at_any_step_leaves_the_original_byte_for_byte() {
     let presets = [Preset::CrashReplica, Preset::AddNode, Preset::Conflict].map(Action::in_turn);
     for step in [0, 1, 4, 7] {
         for action in presets.iter().cloned().chain([Action::InTurn(UserInput::AddKeys(3))]) {
-            let branch = original.reduce(Playback::GoTo(step)).reduce(action).at_result();
+            let branch =
+                original.reduce(Playback::GoTo(step)).reduce(action).reduce(Jump::ToResult);
             let branch = after_all(&branch, &["c1 get ledger"]);
             assert_eq!(branch.document.tree.branches().len(), 1, "{}", branch.text());
             assert_eq!(branch.document.tree.trunk(), original.document.tree.trunk());

@@ -11,7 +11,7 @@ use dynamo_session::commands::what_if::WhatIf;
 use dynamo_session::course::lecture::Presenter;
 use dynamo_session::course::study::Reader;
 use dynamo_session::session::{
-    Action, Branching, Navigate, Playback, Presenting, Replaying, Session, Touring,
+    Action, Branching, Jump, Navigate, Playback, Presenting, Replaying, Session, Touring,
 };
 use dynamo_session::storage::library::{DocumentStatus, Listed};
 use dynamo_session::storage::workspace::Arrival;
@@ -243,7 +243,7 @@ fn walk(seed: u64, choices: usize) {
                 else {
                     continue;
                 };
-                let new = &tab.change(|_| new).change(Session::at_result).session;
+                let new = &tab.change(|_| new).change(|it| it.reduce(Jump::ToResult)).session;
                 assert_effect(&old, new, &effect);
                 let is_typed = effect.adds.is_some_and(|it| it.starts_with("Text"));
                 if old.chapter().is_none() || is_typed || old.document.identity.is_work {

@@ -3,7 +3,9 @@
 use dynamo_core::wire;
 use dynamo_session::course::lecture::Presenter;
 use dynamo_session::document::unapplied::StepEdit;
-use dynamo_session::session::{Action, Author, Branching, Navigate, Playback, Presenting, Session};
+use dynamo_session::session::{
+    Action, Author, Branching, Jump, Navigate, Playback, Presenting, Session,
+};
 use dynamo_session::storage::library::{Scope, Storage};
 use dynamo_session::storage::workspace::Arrival;
 use dynamo_session::trace::order::Way;
@@ -234,7 +236,7 @@ fn no_change_of_a_document_passes_it_to_another_step() {
             let Some((next, _)) = edit(&tab.session, number, &mut |bound| dice.below(bound)) else {
                 continue;
             };
-            tab.change(|_| next.at_result());
+            tab.change(|_| next.reduce(Jump::ToResult));
             if dice.below(5) == 0 {
                 tab.act(Action::Undo);
             }

@@ -74,7 +74,7 @@ fn since(trace: &Trace, view: &View, key: &Key, puts: &[RequestId]) -> VersionHi
 
 #[cfg(test)]
 mod tests {
-    use dynamo_session::session::Navigate;
+    use dynamo_session::session::{Jump, Navigate};
     use dynamo_sim::trace::Ended;
     use dynamo_sim::{Moment, Time};
 
@@ -95,7 +95,7 @@ mod tests {
         );
         let session =
             Session::default().reduce(Navigate::Open(Box::new(script.parse().expect("a script"))));
-        let session = session.paused_at(Moment::at(Time(900_000)));
+        let session = session.reduce(Jump::PauseAt(Moment::at(Time(900_000))));
         let view = session.document.run.get().view_at(session.playhead());
         let Some((_, Ended::Found { siblings }, _)) =
             &view.requests.last_of(CLIENT).expect("a get").1.ended
@@ -126,7 +126,7 @@ mod tests {
             let value = Value::new("tea, eggs").ok().filter(|_| seed % 5 != 0);
             let merged =
                 session.reduce(Action::now(session.merge_put(CLIENT, &key(), value.clone())));
-            let merged = merged.paused_at(Moment::at(Time(1_500_000)));
+            let merged = merged.reduce(Jump::PauseAt(Moment::at(Time(1_500_000))));
             let run = merged.document.run.get();
             let view = run.view_at(merged.playhead());
             let stored = view.nodes[&dynamo_core::NodeId(2)].replica(&key()).expect("a replica");

@@ -6,7 +6,7 @@ use dynamo_sim::Command;
 use super::{Control, Entries, controls};
 use crate::course::exercise::Exercise;
 use crate::course::study::Study;
-use crate::session::{Action, Navigate, Session, UserInput};
+use crate::session::{Action, Jump, Navigate, Session, UserInput};
 
 /// Each request may reach another coordinator, and a put has another value. So it is sent this often.
 const MOST_PRESSES: usize = 10;
@@ -82,7 +82,7 @@ impl LazyStudent {
         let offered = buttons(&session).into_iter().find(|(label, _)| *label == button);
         let Some((_, action)) = offered else { return true };
         let is_request = matches!(action, Action::InTurn(UserInput::Request(_)));
-        let session = session.reduce(action).at_result();
+        let session = session.reduce(action).reduce(Jump::ToResult);
         let presses = presses + 1;
         if earns_point(&session) {
             if !follows_solution(&session) {

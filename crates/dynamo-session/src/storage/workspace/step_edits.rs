@@ -12,7 +12,7 @@ use super::{FORKED, Workspace, without_warning};
 use crate::document::Handle;
 use crate::document::step_ids::{StepIds, StepLocation};
 use crate::document::unapplied::{StepEdit, StepEdits};
-use crate::session::{Action, Session, Stored, Unstored};
+use crate::session::{Action, Jump, Session, Stored, Unstored};
 use crate::storage::library::{Entry, Revision, Scope, Version};
 
 /// Before a document's ID. The tab has this key only while the browser refuses it.
@@ -84,7 +84,7 @@ fn stored_ids(session: &Session) -> Rc<StepIds> {
     match session.rest() {
         Some(rest) => rest.document.step_ids().clone(),
         None if session.player.has_stages() && !session.document.step_edits().is_empty() => {
-            session.at_result().document.step_ids().clone()
+            session.reduce(Jump::ToResult).document.step_ids().clone()
         }
         None => session.document.step_ids().clone(),
     }
