@@ -5,6 +5,7 @@ pub mod options;
 pub mod practice_link;
 pub mod repair;
 
+use dynamo_sim::english;
 use dynamo_sim::history::link::MAX_CHARACTERS;
 use dynamo_sim::script::nearest;
 use options::Screen;
@@ -130,5 +131,5 @@ pub fn left_out(session: &Session, link: &str) -> Option<String> {
     if missing.is_empty() {
         return None;
     }
-    Some(format!("This link opens without {}.", missing.join(" and ")))
+    Some(format!("This link opens without {}.", english::listed(&missing)))
 }

@@ -5,6 +5,7 @@ use dynamo_analysis::replicas::rows;
 use dynamo_core::NodeId;
 use dynamo_session::selection::Mode;
 use dynamo_session::shown::Shown;
+use dynamo_sim::english;
 use dynamo_sim::script::FaultKind;
 use itertools::Itertools;
 
@@ -33,11 +34,15 @@ pub(crate) fn summary(shown: &Shown) -> String {
     };
     said += &format!(" {} belongs on {}.", text(key.as_str()), names(view.primaries(key)));
     for row in rows(view, key) {
-        let mut versions = row.versions.iter().map(|it| {
+        let versions = row.versions.iter().map(|it| {
             let hint = it.hint_for.map(|node| format!(" as a hint for {}", view.name(node)));
             shown.names().version(it.put, it.number) + &hint.unwrap_or_default()
         });
-        let held = if row.versions.is_empty() { "nothing".into() } else { versions.join(" and ") };
+        let held = if row.versions.is_empty() {
+            "nothing".into()
+        } else {
+            english::listed(&versions.collect_vec())
+        };
         said += &format!(" {} has {held}.", view.name(row.node));
     }
     said

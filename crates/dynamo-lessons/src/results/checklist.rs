@@ -4,7 +4,7 @@ use dynamo_core::{Change, Duration};
 use dynamo_sim::machine::MachineFault;
 use dynamo_sim::script::{Cut, Line, MessageFault, OperationCommand, OperationKind};
 use dynamo_sim::trace::EventId;
-use dynamo_sim::{Command, Moment, Run, TraceEvent};
+use dynamo_sim::{Command, Moment, Run, TraceEvent, english};
 
 use super::command_key::CommandKey;
 use super::kinds::{self, Found, KINDS, Kind};
@@ -309,7 +309,7 @@ impl Clicks<'_> {
             if exact != general || variants.is_empty() {
                 let places: Vec<_> = group.iter().map(|it| commands::place(it.1, setup)).collect();
                 variants.push((
-                    format!("only {}", places.join(" and ")),
+                    format!("only {}", english::listed(&places)),
                     group.iter().map(|it| named(it.1)).collect(),
                 ));
             }

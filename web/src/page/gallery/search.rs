@@ -67,9 +67,9 @@ fn status(found: &Found) -> String {
     for Correction { typed, meant } in &found.corrections {
         sentences.push(format!("Searched for “{meant}” instead of “{typed}”."));
     }
-    let missing = found.missing.iter().map(|word| format!("“{word}”")).join(" or ");
+    let missing = found.missing.iter().map(|word| format!("“{word}”")).collect_vec();
     if !missing.is_empty() {
-        sentences.push(format!("Nothing found for {missing}."));
+        sentences.push(format!("Nothing found for {}.", english::alternatives(&missing)));
     }
     let scope = if missing.is_empty() { "" } else { " for the rest" };
     sentences.push(match found.hits.len() {
