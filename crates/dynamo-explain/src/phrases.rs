@@ -30,7 +30,7 @@ pub use commands::command_help;
 pub(crate) use commands::refused;
 pub use ends::{Tone, WAITING, ended_after, refusal, tone};
 pub(crate) use fault_words::Forms;
-pub use fault_words::{FaultWords, Headline, StatusWords, obstacle_predicate};
+pub use fault_words::{FaultWords, Headline, StatusWords, blocked_links, obstacle_predicate};
 pub use faults::recovery_found;
 pub use messages::kind;
 pub(crate) use messages::loss;

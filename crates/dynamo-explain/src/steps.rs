@@ -38,7 +38,6 @@ use dynamo_sim::{Command, Moment, Run, TraceEvent, View};
 
 use crate::phrases::Names;
 pub use endings::{End, Ending};
-pub use faults::blocked_links;
 pub use forwarding::is_takeover;
 pub use messages::purpose;
 use naming::{Naming, Style};

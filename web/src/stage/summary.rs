@@ -19,7 +19,7 @@ pub(crate) fn summary(shown: &Shown) -> String {
     let mut said = format!("A ring of {}", view.ring.members().len());
     said += &if down.is_empty() { ", all up.".into() } else { format!(", with {down} down.") };
     if !view.links.cuts.is_empty() {
-        said += &format!(" {}", dynamo_explain::steps::blocked_links(view));
+        said += &format!(" {}", dynamo_explain::phrases::blocked_links(view));
     }
     let Some(key) = shown.focus.as_ref().filter(|_| shown.mode == Mode::Key) else {
         let state = shown.run.caption_in(

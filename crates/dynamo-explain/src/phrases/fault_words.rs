@@ -4,8 +4,6 @@ use dynamo_sim::script::{Cut, FaultKind, MessageFault};
 use dynamo_sim::view::NodeView;
 use dynamo_sim::{Command, View, english};
 
-use crate::steps::blocked_links;
-
 /// The phrases for one kind of fault.
 pub struct FaultWords {
     /// In the status. A fault that no command ends is not listed there.
@@ -265,4 +263,14 @@ fn status(headline: Headline, remedy: &'static str) -> Option<StatusWords> {
 
 fn had_not(predicate: &'static str) -> WhatIfWords {
     WhatIfWords { part: "", predicate }
+}
+
+/// What is said of a network with blocked links.
+pub fn blocked_links(view: &View) -> &'static str {
+    let cuts = &view.links.cuts;
+    match cuts.iter().count() {
+        1 => "A link works only one way.",
+        _ if cuts.are_one_way() => "Some links work only one way.",
+        _ => "The network is partitioned.",
+    }
 }

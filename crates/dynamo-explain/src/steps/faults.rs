@@ -16,7 +16,7 @@ use super::narrator::{Narrator, named, nodes};
 use super::subject::{StepKind, StepSubject, Tampering};
 use super::timeline::{At, RunStep, Timeline};
 use crate::phrases::shares::spread;
-use crate::phrases::{Names, disk_fault, key_words, listed, loss, refused};
+use crate::phrases::{Names, blocked_links, disk_fault, key_words, listed, loss, refused};
 
 /// The subject of a command's step, and the node that it applies to.
 fn classify(command: &Command) -> (StepSubject, Option<NodeId>) {
@@ -267,16 +267,6 @@ pub(super) fn unanswered(because: &dynamo_core::id::Subject) -> String {
             TaskKind::Exchange(_) => "an anti-entropy request".into(),
             TaskKind::Repair { key, .. } => format!("a repair of {}", key_words(key)),
         },
-    }
-}
-
-/// What is said of a network with blocked links.
-pub fn blocked_links(view: &View) -> &'static str {
-    let cuts = &view.links.cuts;
-    match cuts.iter().count() {
-        1 => "A link works only one way.",
-        _ if cuts.are_one_way() => "Some links work only one way.",
-        _ => "The network is partitioned.",
     }
 }
 

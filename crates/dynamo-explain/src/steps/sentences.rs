@@ -15,7 +15,7 @@ use super::narrator::Narrator;
 use super::requests::captions as requests;
 use super::{endings, faults, forwarding, handoff, membership, messages, quorum, repair};
 use crate::phrases::members::{self, bad_change};
-use crate::phrases::{command_words, key_words, length, recovery_found, refusal};
+use crate::phrases::{blocked_links, command_words, key_words, length, recovery_found, refusal};
 
 /// The caption of All keys or Gossip, which describes the state. Without one, that of the latest
 /// record applies. `routing` says that traffic uses only one side of a partition.
@@ -25,7 +25,7 @@ pub fn state(view: &View, overview: Overview<'_>, routing: Option<&str>) -> Opti
             (Some(rebalance), _) => membership::moves(view, rebalance),
             (None, Some(key)) => super::placement::stored(view, placement, key)?,
             (None, None) if let Some(routing) = routing => {
-                format!("{} {routing}", faults::blocked_links(view))
+                format!("{} {routing}", blocked_links(view))
             }
             (None, None) => placement
                 .outage
