@@ -26,8 +26,7 @@ impl Size {
         let operations = script.lines.iter().filter(|it| is_operation(&it.command)).count();
         let setup = &script.setup;
         let rates = [setup.loss, setup.copies];
-        let by_chance =
-            rates.iter().filter(|rate| **rate != dynamo_sim::script::Rate::NEVER).count();
+        let by_chance = rates.iter().filter(|rate| **rate != dynamo_sim::rate::Rate::NEVER).count();
         let faults = script.lines.len() - operations + by_chance;
         Size { nodes: setup.nodes, operations, faults }
     }

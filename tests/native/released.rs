@@ -12,7 +12,8 @@ mod settings;
 mod stores;
 
 use dynamo_core::{Change, ClientId, Duration, Endpoint, NodeId, Value, Zone};
-use dynamo_sim::script::{ContextChoice, OperationCommand, OperationKind, Pattern, Rate, Trigger};
+use dynamo_sim::rate::Rate;
+use dynamo_sim::script::{ContextChoice, OperationCommand, OperationKind, Pattern, Trigger};
 use dynamo_sim::{Command, Moment, Script, Time};
 use dynamo_testkit::released::sample;
 use dynamo_testkit::{key, request};

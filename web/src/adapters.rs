@@ -1,7 +1,7 @@
 //! Adapters turn outside events into actions: the URL, files, a reload, `window.dynamo`.
 
 pub(crate) mod address;
-mod animation;
+pub(crate) mod animation;
 pub(crate) mod api;
 pub(crate) mod article;
 pub(crate) mod clock;

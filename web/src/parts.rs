@@ -20,12 +20,12 @@ use dynamo_scene::palette::hue;
 use dynamo_session::session::{Action, Explain, Select};
 use dynamo_session::shown::Shown;
 use dynamo_session::shown::phrase::{Part, Phrase};
+use dynamo_session::words::text;
 use dynamo_sim::{Command, Time};
 use itertools::Itertools;
 use yew::prelude::*;
 
 use crate::kit::tag;
-use crate::kit::text::text;
 use crate::state::store::Dispatch;
 pub(crate) use abridged::Abridged;
 pub(crate) use term::Term;

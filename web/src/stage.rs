@@ -21,10 +21,10 @@ mod zoom;
 use std::rc::Rc;
 
 use dynamo_analysis::compare::Aspect;
+use dynamo_analysis::overview::Mode;
 use dynamo_analysis::pick::Pick;
 use dynamo_scene::difference_marks::marks;
 use dynamo_scene::layout::Size;
-use dynamo_session::selection::Mode;
 use dynamo_session::shown::ring_data::{Frame, RingData};
 use dynamo_sim::{Command, View};
 use gestures::Gestures;

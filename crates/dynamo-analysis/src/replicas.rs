@@ -10,10 +10,9 @@ use dynamo_core::{Key, NodeId, RequestId, Value, Versions};
 use dynamo_sim::View;
 use dynamo_sim::view::{NodeView, RequestView};
 
-pub(crate) use crate::condition::stored;
-use crate::condition::{Copies, has_departed, has_siblings, stores_superseded};
+use crate::condition::{Copies, has_departed, has_siblings, stored, stores_superseded};
 use crate::letters::{Letters, letter};
-pub use crate::requests::latest_request;
+use crate::requests::latest_request;
 use clocks::Clocks;
 pub use clocks::{Clock, Dotted, Entry, clock, stopped_clock};
 pub use notation::Notation;

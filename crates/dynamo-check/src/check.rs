@@ -7,7 +7,7 @@ pub(crate) mod property;
 use dynamo_sim::trace::{EventId, Record};
 use dynamo_sim::{Finding, Status, Time};
 
-use crate::known::Known;
+use crate::causes::Known;
 pub(crate) use breaches::{Breach, Breaches, Named};
 use property::{Property, Verdict};
 

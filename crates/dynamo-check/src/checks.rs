@@ -27,10 +27,10 @@ use dynamo_sim::trace::{EventId, Record};
 use dynamo_sim::world::Actor;
 use dynamo_sim::{Finding, Script, Setup, Time};
 
+use crate::causes::Known;
 use crate::check::Check;
 use crate::check::property::Property;
 use crate::clients::ClientHistory;
-use crate::known::Known;
 use crate::running::Running;
 
 /// Makes a check for runs of a script.

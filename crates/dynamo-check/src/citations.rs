@@ -5,10 +5,9 @@ use dynamo_core::Node;
 use dynamo_sim::trace::{EventId, Record};
 use dynamo_sim::{Finding, Moment, Run, Script, Status, Time, TraceEvent};
 
-use crate::causes::{BUDGET, Causes, Evidence, Observer, PATIENCE, START, Source, occurs};
+use crate::causes::{BUDGET, Causes, Evidence, Known, Observer, PATIENCE, START, Source, occurs};
 use crate::check::Breach;
 use crate::checks::Checks;
-use crate::known::Known;
 use crate::reasons::{Candidates, Remedy, longer_timeouts, with_settings};
 use crate::running::Citation;
 

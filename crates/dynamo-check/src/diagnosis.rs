@@ -20,8 +20,7 @@ use dynamo_sim::trace::EventId;
 use dynamo_sim::{Run, View};
 
 use crate::audit::{Audit, Flag};
-use crate::causes::{Causes, Source, source_of};
-use crate::known::Known;
+use crate::causes::{Causes, Known, Source, source_of};
 pub use cause::{Cause, Conflict};
 use symptom::Symptom;
 

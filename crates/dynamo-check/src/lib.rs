@@ -6,7 +6,7 @@
 //! | Layer | Contents | Files |
 //! |---|---|---|
 //! | Model | What was written, read, sent and stored, and who was a member | `oracle`, `model`, `cluster`, `memberships`, `activity`, `conditions`, `quiescence`, `by_request`, `detail` |
-//! | Causes | From a result back to its command or setting, and the replays that confirm it. `Known` holds this and the model. | `causes`, `known` |
+//! | Causes | From a result back to its command or setting, and the replays that confirm it. `Known` holds this and the model. | `causes` |
 //! | Checks | The [`Check`] trait, one property per file, and rules for client histories. A built-in check needs a cause to count or excuse a breach. | `check`, `checks/`, `clients` |
 //! | Report | Runs the checks and words their results; flags wrong responses; answers "Why?" | `checks.rs`, `running`, `citations`, `cursor`, `reasons`, `summary`, `results`, `expectations`, `audit`, `diagnosis`, `lib` |
 //!
@@ -87,8 +87,6 @@ pub mod diagnosis;
 #[doc(hidden)]
 pub mod expectations;
 #[doc(hidden)]
-pub mod known;
-#[doc(hidden)]
 pub mod memberships;
 mod model;
 #[doc(hidden)]
@@ -103,6 +101,8 @@ pub mod summary;
 
 use dynamo_sim::{Finding, Run};
 
+#[doc(hidden)]
+pub use causes::Known;
 pub use check::{Check, Step};
 pub use checks::Checks;
 #[doc(hidden)]

@@ -10,10 +10,10 @@ use dynamo_sim::script::MAX_TIME;
 use dynamo_sim::trace::{DiskFault, Wait};
 use dynamo_sim::{Finding, Status};
 
+use crate::causes::Known;
 use crate::check::names::{name, subject};
 use crate::check::{Breach, Named};
 use crate::detail::Detail;
-use crate::known::Known;
 pub(crate) use exempt::cite;
 pub(crate) use remedies::{Candidates, Remedy, longer_timeouts, with_settings};
 

@@ -3,11 +3,10 @@
 use dynamo_sim::trace::{EventId, Record};
 use dynamo_sim::{Finding, Status, Time};
 
-use crate::causes::{Causes, Evidence};
+use crate::causes::{Causes, Evidence, Known};
 use crate::check::property::{Property, Step, Verdict};
 use crate::check::{Breach, Breaches, Named};
 use crate::clients::ClientHistory;
-use crate::known::Known;
 use crate::reasons::{self, Candidates, Remedy, Wording};
 
 #[derive(Clone)]

@@ -7,7 +7,7 @@ use std::path::PathBuf;
 use dynamo_lab::csv;
 use dynamo_lab::study::Sweep;
 use dynamo_lab::tune::{Depth, Inputs, Rating, TuneInput, Tuning};
-use dynamo_sim::script::Rate;
+use dynamo_sim::rate::Rate;
 use rayon::prelude::*;
 
 use crate::output::{self, send};

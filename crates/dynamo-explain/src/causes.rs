@@ -9,7 +9,7 @@ use dynamo_sim::trace::{Access, Ended, EventId};
 
 use super::source::Source;
 use crate::phrases::text::instant;
-pub use crate::phrases::told::Told;
+use crate::phrases::told::Told;
 use crate::phrases::{Names, key_words, loss};
 use crate::steps::naming::{self, Style, Version};
 

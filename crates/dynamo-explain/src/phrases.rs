@@ -22,7 +22,7 @@ pub mod shares;
 pub mod tally;
 pub mod text;
 pub mod timers;
-pub(crate) mod told;
+pub mod told;
 pub mod until;
 
 pub use checks::{check, status};

@@ -7,8 +7,8 @@ use dynamo_core::{Key, NodeId};
 use dynamo_explain::causes;
 use dynamo_explain::phrases::Names;
 use dynamo_explain::source::Source;
+use dynamo_sim::time::millis;
 use dynamo_sim::trace::{Ended, EventId};
-use dynamo_sim::transcript::millis;
 use dynamo_sim::{Moment, Run, Script, Time, TraceEvent};
 use expect_test::{Expect, expect};
 

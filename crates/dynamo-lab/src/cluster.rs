@@ -1,7 +1,8 @@
 //! The cluster that curves are about, in a line, so that a reader knows whether they apply to hers.
 
 use dynamo_sim::latency::{Latency, Model};
-use dynamo_sim::script::{Line, Rate};
+use dynamo_sim::rate::Rate;
+use dynamo_sim::script::Line;
 use dynamo_sim::{Script, english};
 
 use crate::experiment::{Axis, changes, is_request, setup_of_requests};

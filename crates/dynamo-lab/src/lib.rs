@@ -53,7 +53,8 @@ pub mod measure;
 pub mod picture;
 #[doc(hidden)]
 pub mod questions;
-mod quorums;
+#[doc(hidden)]
+pub mod quorums;
 #[doc(hidden)]
 pub mod rejection;
 #[doc(hidden)]

@@ -13,7 +13,7 @@ use dynamo_core::storage::EngineKind;
 use dynamo_core::{NotFound, Strictness, Versioning};
 use dynamo_sim::{Setup, View};
 
-pub use crate::quorums::{Quorums, Staleness};
+use crate::quorums::{Quorums, Staleness};
 pub use demonstration::{Demonstration, demonstrate};
 pub use outage::{Cause, Outage};
 

@@ -5,7 +5,8 @@ mod judge;
 mod refutation;
 
 use dynamo_core::{Key, Value};
-use dynamo_lab::risks::{Answers, Conflict, Demonstration, Risk, Staleness, demonstrate};
+use dynamo_lab::quorums::Staleness;
+use dynamo_lab::risks::{Answers, Conflict, Demonstration, Risk, demonstrate};
 use dynamo_sim::script::MessageFault;
 use dynamo_sim::{Command, Moment, Run, Script, Time};
 

@@ -14,7 +14,7 @@ mod arrange;
 mod clients;
 pub(crate) mod detail;
 mod lens;
-mod nodes;
+pub(crate) mod nodes;
 pub(crate) mod plan;
 pub(crate) mod regions;
 mod route;

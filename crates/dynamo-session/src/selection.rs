@@ -10,7 +10,7 @@ pub mod why;
 
 use std::rc::Rc;
 
-pub use dynamo_analysis::overview::Mode;
+use dynamo_analysis::overview::Mode;
 use dynamo_analysis::pick::Pick;
 use dynamo_core::{Key, NodeId};
 use dynamo_explain::steps::RunStep;

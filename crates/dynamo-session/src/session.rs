@@ -43,6 +43,7 @@ mod withholding;
 use std::ops::Deref;
 use std::rc::Rc;
 
+use dynamo_analysis::overview::Mode;
 use dynamo_sim::trace::EventId;
 use dynamo_sim::{Moment, View};
 
@@ -53,7 +54,7 @@ use crate::document::player::{Habits, Player, Speed};
 use crate::document::reminders::Reminders;
 use crate::document::replay::OpenReplay;
 use crate::document::{Document, Edit, Handle};
-use crate::selection::{Mode, Selection};
+use crate::selection::Selection;
 use crate::tour::prediction::Guess;
 use crate::trace::problems;
 pub use action::Action;

@@ -18,6 +18,7 @@ pub mod watch;
 
 use std::rc::Rc;
 
+use dynamo_analysis::overview::Mode;
 use dynamo_analysis::pick::Pick;
 use dynamo_analysis::quorums::{Counted, Quorums};
 use dynamo_analysis::requests::latest_request;
@@ -32,7 +33,6 @@ use dynamo_sim::{Command, Moment, TraceEvent, View};
 use itertools::Itertools;
 
 use crate::merge::Merging;
-use crate::selection::Mode;
 use crate::selection::step_view::StepView;
 use crate::selection::why::Why;
 use crate::session::Rest;

@@ -19,7 +19,7 @@ use itertools::Itertools;
 
 use crate::trace::shared::SharedRun;
 use crate::words::quoted;
-pub use dynamo_analysis::condition::has_departed;
+use dynamo_analysis::condition::has_departed;
 
 /// More nodes than this are counted instead of named.
 const MOST_NAMED: usize = 3;

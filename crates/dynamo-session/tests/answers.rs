@@ -1,10 +1,10 @@
 //! What the page answers after a few clicks. The result card is tested with the statements of `web`.
 
 use dynamo_analysis::causality::Question;
+use dynamo_analysis::overview::Mode;
 use dynamo_core::{Fact, NodeId};
 use dynamo_session::commands::offers::quorum_limits;
 use dynamo_session::commands::presets::Preset;
-use dynamo_session::selection::Mode;
 use dynamo_session::session::{Action, Playback, Select, Session};
 use dynamo_session::shown::ring_data::{Frame, RingData};
 use dynamo_sim::trace::EventId;

@@ -1,11 +1,10 @@
 //! The chapters of the guided path, and the controls that scale the cluster.
 #![cfg(not(target_arch = "wasm32"))]
 
-use dynamo_analysis::overview::{share, share_range};
+use dynamo_analysis::overview::{Mode, share, share_range};
 use dynamo_core::{ClientId, NodeId};
 use dynamo_scene::layout::Size;
 use dynamo_session::commands::presets::Preset;
-use dynamo_session::selection::Mode;
 use dynamo_session::session::{Action, Clock, Jump, Playback, Select, Session, Touring, UserInput};
 use dynamo_session::shown::ring_data::{Frame, RingData};
 use dynamo_session::tour::chapter::Chapter;

@@ -1,10 +1,11 @@
 //! "Why?" can picture the variant of a comparison, but only the user's run is stored and graded.
 
+use dynamo_analysis::overview::Mode;
 use dynamo_analysis::pick::Pick;
 use dynamo_core::NodeId;
 use dynamo_lab::health::variant::Variant;
 use dynamo_session::course::study::Reader;
-use dynamo_session::selection::{Mode, why};
+use dynamo_session::selection::why;
 use dynamo_session::session::{Action, Branching, Clock, Explain, Jump, Playback, Select, Session};
 use dynamo_session::shown::health::Report;
 use dynamo_session::shown::pair::{Cache, beside};

@@ -3,11 +3,10 @@
 mod merkle;
 mod shares;
 
-use dynamo_analysis::overview::Rumour;
+use dynamo_analysis::overview::{Mode, Rumour};
 use dynamo_scene::layout::Size;
 use dynamo_session::commands::merkle::MerkleStep;
 use dynamo_session::commands::presets::Preset;
-use dynamo_session::selection::Mode;
 use dynamo_session::selection::topic::Topic;
 use dynamo_session::session::{Action, Jump, Navigate, Playback, Select, Session, UserInput};
 use itertools::Itertools;

@@ -1,9 +1,9 @@
 //! The tour's predictions and their verdicts, and what its ring marks and withholds.
 #![cfg(not(target_arch = "wasm32"))]
 
+use dynamo_analysis::overview::Mode;
 use dynamo_scene::layout::Size;
 use dynamo_scene::shape::Item;
-use dynamo_session::selection::Mode;
 use dynamo_session::session::{Action, Navigate, Playback, Session, Touring};
 use dynamo_session::shown::ring_data::{Frame, RingData};
 use dynamo_session::tour::chapter::Chapter;

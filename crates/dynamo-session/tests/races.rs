@@ -1,13 +1,13 @@
 //! An aimed command applies at the moment on screen, a message can be held, and waiting is short.
 #![cfg(not(target_arch = "wasm32"))]
 
+use dynamo_analysis::overview::Mode;
 use dynamo_analysis::pick::Pick;
 use dynamo_analysis::replicas::{ReplicaStatus, statuses};
 use dynamo_core::NodeId;
 use dynamo_scene::layout::Size;
 use dynamo_scene::stage::{GET_THROUGH, RELEASE};
 use dynamo_session::commands::presets::Preset;
-use dynamo_session::selection::Mode;
 use dynamo_session::session::{Action, Clock, Jump, Playback, Select, Session, UserInput};
 use dynamo_session::shown::ring_data::{Frame, RingData};
 use dynamo_session::status::Concern;

@@ -8,10 +8,10 @@ pub mod walks;
 
 use std::rc::Rc;
 
+use dynamo_analysis::overview::Mode;
 use dynamo_lab::risks::Risk;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::course::study::Reader;
-use dynamo_session::selection::Mode;
 use dynamo_session::session::{Action, Clock, Jump, Playback, Select, Session, UserInput};
 use dynamo_session::shown::watch::Watch;
 use dynamo_session::status::{ClusterStatus, Concern};

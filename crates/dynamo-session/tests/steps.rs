@@ -11,12 +11,13 @@ mod solutions;
 mod students;
 
 use dynamo_analysis::causality::Question;
+use dynamo_analysis::overview::Mode;
 use dynamo_explain::walkthrough::{Highlight, WhyStep};
 use dynamo_lessons::Act;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::commands::what_if::choices::Choice;
 use dynamo_session::course::study::{Reader, Study};
-use dynamo_session::selection::{Mode, why};
+use dynamo_session::selection::why;
 use dynamo_session::session::{
     Action, Clock, Explain, Navigate, Playback, Replaying, Select, Session,
 };

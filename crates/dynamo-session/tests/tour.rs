@@ -1,9 +1,9 @@
 //! What is open: the tour with a clicker and in links, and titles that change nothing.
 #![cfg(not(target_arch = "wasm32"))]
 
+use dynamo_analysis::overview::Mode;
 use dynamo_session::address::fragment;
 use dynamo_session::address::options::with_options;
-use dynamo_session::selection::Mode;
 use dynamo_session::session::{Action, Navigate, Playback, Session, Touring};
 use dynamo_session::tour::chapter::Chapter;
 use dynamo_session::tour::examples::{RUNS, SLOPPY_AGAINST_STRICT};

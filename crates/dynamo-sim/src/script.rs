@@ -89,7 +89,7 @@ use std::fmt;
 use dynamo_core::{ClientId, Duration, Endpoint, Fact};
 use serde::{Deserialize, Serialize};
 
-pub use crate::rate::Rate;
+use crate::rate::Rate;
 use crate::time::{Moment, Time};
 
 /// The setup, seed and commands that determine a run. Convert it from and to text with `parse` and

@@ -12,8 +12,7 @@ mod unfinished;
 use std::fmt::{self, Write};
 
 use crate::script::{Quoted, Script};
-pub use crate::time::millis;
-use crate::time::{Moment, Time};
+use crate::time::{Moment, Time, millis};
 use crate::trace::idle::idle;
 use crate::trace::timeouts::Warnings;
 use crate::trace::{EventId, Trace};

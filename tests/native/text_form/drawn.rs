@@ -9,9 +9,10 @@ use dynamo_core::{
 };
 use dynamo_sim::latency::{Latency, Model};
 use dynamo_sim::machine::{Drift, MAX_DRIFT, MAX_SKEW, MAX_SLOWNESS, MachineFault};
+use dynamo_sim::rate::Rate;
 use dynamo_sim::script::{
     ContextChoice, Cut, Driven, LatencyRule, Line, LinkCommand, MessageFault, MessageRef,
-    OperationCommand, OperationKind, Pattern, Rate, Setting, Trigger, Workload,
+    OperationCommand, OperationKind, Pattern, Setting, Trigger, Workload,
 };
 use dynamo_sim::{Command, Moment, Setup, Time};
 use proptest::prelude::*;

@@ -17,7 +17,7 @@ use std::fmt::{self, Write};
 use dynamo_core::{Duration, Node, NodeId};
 use dynamo_sim::latency::Model;
 use dynamo_sim::randomness::Seed;
-use dynamo_sim::script::Rate;
+use dynamo_sim::rate::Rate;
 use dynamo_sim::world::Actor;
 use dynamo_sim::{Setup, Time};
 use wasm_bindgen::prelude::*;

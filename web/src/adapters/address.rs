@@ -13,8 +13,7 @@ use dynamo_sim::Setup;
 
 use crate::adapters::{library, reload};
 use crate::platform::controls::ControlSet;
-pub(crate) use crate::platform::location::Form;
-use crate::platform::location::{base, hash, packaged_lesson, parameter, repaired};
+use crate::platform::location::{Form, base, hash, packaged_lesson, parameter, repaired};
 use crate::platform::{progress, random};
 use crate::state::surface::Surface;
 

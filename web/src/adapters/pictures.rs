@@ -16,7 +16,7 @@ use dynamo_sim::shiviz::shiviz;
 use wasm_bindgen::prelude::*;
 use web_sys::{Blob, CanvasRenderingContext2d, HtmlCanvasElement, HtmlImageElement};
 
-pub(crate) use crate::adapters::animation::Draw;
+use crate::adapters::animation::Draw;
 use crate::adapters::standalone::written_out;
 use crate::adapters::{animation, files};
 use crate::platform::frame::text_option;

@@ -1,7 +1,7 @@
 //! Texts, and texts that contain elements.
 
 use dynamo_core::Duration;
-pub(crate) use dynamo_session::words::text;
+use dynamo_session::words::text;
 use yew::prelude::*;
 
 /// The placeholder of an element in a text. No language uses this character.

@@ -1,9 +1,9 @@
 //! A presented lesson's text: a heading, numbered options, and then the answer.
 
+use dynamo_analysis::overview::Mode;
 use dynamo_lessons::Answer;
 use dynamo_session::course::lecture::Deck;
 use dynamo_session::course::slide::Slide;
-use dynamo_session::selection::Mode;
 use dynamo_session::session::{Presenting, Session};
 use web_sys::HtmlElement;
 

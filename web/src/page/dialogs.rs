@@ -21,7 +21,7 @@ use crate::panels::run_text::RunText;
 use crate::panels::share::{Share, SharePractice};
 use crate::parts::FullValue;
 use crate::platform::progress;
-pub(crate) use crate::state::dialogs::Open;
+use crate::state::dialogs::Open;
 use crate::state::store::Dispatch;
 use crate::timeline::transport::present;
 use crate::views::figure;

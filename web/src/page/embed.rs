@@ -27,7 +27,7 @@ use remote::Remote;
 
 use super::card::{card, use_crash_key};
 use super::clicker;
-use super::dialogs::{Open, dialog};
+use super::dialogs::dialog;
 use super::merge::merge_table;
 use super::shell::{Parts, shell};
 use super::tools::{self, Tools};
@@ -38,6 +38,7 @@ use crate::lesson::grading::use_grading;
 use crate::panels::bar::use_width;
 use crate::platform::theme::{Theme, use_theme};
 use crate::stage::replay;
+use crate::state::dialogs::Open;
 use crate::state::store::{Dispatch, use_dispatch};
 use crate::state::surface::{Surface, use_surface};
 use crate::timeline::bar::TimeBar;

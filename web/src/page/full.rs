@@ -11,7 +11,7 @@ use layout::Layout;
 use parts::Drawing;
 
 use super::card::{card, use_crash_key};
-use super::dialogs::{self, Open, dialog};
+use super::dialogs::{self, dialog};
 use super::merge::merge_table;
 use super::notices::use_unstored_progress;
 use super::regions::{Desk, Room, Wanted};
@@ -22,6 +22,7 @@ use crate::kit::hooks::{WIDE, find, use_media, use_readable};
 use crate::kit::prelude::*;
 use crate::platform::theme;
 use crate::stage::replay;
+use crate::state::dialogs::Open;
 use crate::state::store::use_dispatch;
 use crate::state::surface::use_surface;
 use crate::timeline::bar::TimeBar;

@@ -5,11 +5,11 @@ use dynamo_session::selection::topic::Topic;
 use dynamo_session::session::{Action, Navigate, Select, Touring};
 use yew::prelude::*;
 
-use super::dialogs::Open;
 use crate::kit::icons::Icon;
 use crate::kit::tag;
 use crate::panels::modes::Modes;
 use crate::platform::{progress, skip};
+use crate::state::dialogs::Open;
 use crate::state::store::use_dispatch;
 
 pub(crate) const FREE_PLAY: &str = "Free play";

@@ -8,14 +8,14 @@ use dynamo_session::trace::order::Way;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent};
 
-use super::dialogs::Open;
 use super::{clicker, embed};
-use crate::adapters::address::Form;
 use crate::kit::fields::{is_within, keeps_all_keys};
 use crate::kit::hooks::{find, use_window_event};
 use crate::kit::prelude::*;
 use crate::lesson::earlier_work;
+use crate::platform::location::Form;
 use crate::platform::{presentation, shortcuts};
+use crate::state::dialogs::Open;
 use crate::state::store::Dispatch;
 use crate::state::surface::Surface;
 use crate::timeline::transport::present;

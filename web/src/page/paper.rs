@@ -18,8 +18,8 @@ use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::lesson::text::Text;
 use crate::platform::location::hash;
-use crate::platform::manual;
 use crate::platform::theme::use_theme;
+use crate::platform::{location, manual};
 use crate::state::store::{Dispatch, use_dispatch};
 use crate::timeline::list::loopholes;
 
@@ -104,7 +104,7 @@ fn teachers(dispatch: &Dispatch) -> Html {
                   students, or import its SCORM 1.2 package into Moodle, Canvas or another \
                   learning platform as a graded activity. To embed a lesson in your own page, \
                   paste this line with the lesson's name:" }</p>
-            <pre class="mono">{ embed_code::iframe(&address::with_fragment(address::Form::Embed, "lesson=NAME"), "Dynamo Playground") }</pre>
+            <pre class="mono">{ embed_code::iframe(&address::with_fragment(location::Form::Embed, "lesson=NAME"), "Dynamo Playground") }</pre>
             <p>
                 { "For exam-style problems that differ for each student, choose Lessons, Practice on the page, or open " }
                 <a href="./#practice=all">{ "one problem of each kind" }</a>{ " and click Share." }

@@ -4,10 +4,10 @@ pub(crate) mod ring_data;
 
 use std::rc::Rc;
 
+use dynamo_analysis::overview::Mode;
 use dynamo_analysis::pick::Pick;
 use dynamo_core::NodeId;
 use dynamo_session::course::study::Study;
-use dynamo_session::selection::Mode;
 use dynamo_session::session::{Action, Branching, Select, Session};
 use dynamo_session::shown::{Shown, trees};
 use dynamo_sim::{Command, Time};

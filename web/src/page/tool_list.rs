@@ -1,11 +1,10 @@
 //! The list of tools. It repeats nothing that the header shows.
 
+use dynamo_analysis::overview::Mode;
 use dynamo_lessons::Tab;
-use dynamo_session::selection::Mode;
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Select, Touring};
 
-use super::dialogs::Open;
 use super::header::{FREE_PLAY, use_free_play};
 use crate::kit::fields::on_choose;
 use crate::kit::hooks::{WIDE, use_media};
@@ -13,6 +12,7 @@ use crate::kit::pane::pane;
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::platform::theme::Theme;
+use crate::state::dialogs::Open;
 use crate::state::store::use_dispatch;
 use crate::state::surface::Surface;
 use crate::timeline::transport::present;

@@ -5,7 +5,6 @@ use dynamo_session::session::{Select, Session};
 use dynamo_session::shown::Shown;
 use dynamo_sim::Moment;
 
-use super::dialogs::Open;
 use super::gallery::{Lessons, YourWork};
 use super::tool_list::ToolList;
 use crate::kit::pane::pane;
@@ -18,6 +17,7 @@ use crate::panels::selected::selection_bar;
 use crate::panels::{compare, faults, findings, laboratory, log, risks, settings};
 use crate::parts::enlarge::{Size, size_button};
 use crate::platform::theme::Theme;
+use crate::state::dialogs::Open;
 use crate::state::store::use_dispatch;
 use crate::state::surface::Surface;
 use crate::timeline::branches::branches;

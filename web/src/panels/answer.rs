@@ -16,6 +16,7 @@ use dynamo_explain::steps::explanation::delay;
 use dynamo_explain::steps::remarks::{unconfirmed_writes, zero_timestamp};
 use dynamo_scene::palette;
 use dynamo_session::shown::Shown;
+use dynamo_session::words::text;
 use dynamo_sim::english;
 use dynamo_sim::trace::{Access, Ended, EventId};
 use dynamo_sim::view::RequestView;
@@ -23,7 +24,7 @@ use itertools::Itertools;
 
 use crate::kit::prelude::*;
 use crate::kit::tag;
-use crate::kit::text::{length, list, text, woven};
+use crate::kit::text::{length, list, woven};
 use crate::panels::dropped::Dropped;
 use crate::panels::risks::stale_read_offer;
 use crate::panels::timeout_hint::TimeoutHint;

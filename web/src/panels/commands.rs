@@ -5,10 +5,10 @@ use crate::state::store::use_dispatch;
 use dynamo_explain::phrases::command_help;
 use dynamo_scene::badges::Origin;
 use dynamo_session::session::{Action, Session};
+use dynamo_session::words::text;
 use dynamo_sim::script::{COMMANDS, CommandSpec};
 
 use crate::kit::fields::{Field, on_choose, on_submit, on_type};
-use crate::kit::text::text;
 use crate::words::labels;
 
 /// A form for any command.

@@ -11,15 +11,16 @@ use dynamo_session::shown::Shown;
 use dynamo_session::shown::log::Entry;
 use dynamo_session::trace::index::{LogRow, Look};
 use dynamo_session::trace::shared::SharedRun;
+use dynamo_session::words::text;
 use dynamo_sim::Moment;
+use dynamo_sim::time::millis;
 use dynamo_sim::trace::EventId;
-use dynamo_sim::transcript::millis;
 use web_sys::Element;
 
 use crate::kit::fields::is_within;
 use crate::kit::prelude::*;
 use crate::kit::tag;
-use crate::kit::text::{text, woven};
+use crate::kit::text::woven;
 use crate::parts::{phrase, step_number, why};
 use crate::state::store::{Dispatch, use_dispatch};
 use crate::words::who;

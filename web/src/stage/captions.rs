@@ -1,7 +1,7 @@
 //! The caption under the ring, and what a screen reader is told.
 
+use dynamo_analysis::overview::Mode;
 use dynamo_explain::steps::StepKind;
-use dynamo_session::selection::Mode;
 use dynamo_session::session::Session;
 use dynamo_session::shown::log::Entry;
 use dynamo_session::shown::{Shown, trees};

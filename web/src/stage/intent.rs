@@ -1,9 +1,9 @@
 //! Decides what a press on the stage asks for. It needs no browser.
 
+use dynamo_analysis::overview::Mode;
 use dynamo_analysis::pick::Pick;
 use dynamo_core::Key;
 use dynamo_scene::shape::Touch;
-use dynamo_session::selection::Mode;
 use dynamo_session::shown::ring_data::RingData;
 use dynamo_session::trace::hold;
 use dynamo_sim::Command;

@@ -4,11 +4,11 @@
 use std::mem::take;
 use std::rc::Rc;
 
+use dynamo_analysis::overview::Mode;
 use dynamo_analysis::requests::trail::Trail;
 use dynamo_scene::layout::Size;
 use dynamo_scene::shape::Item;
 use dynamo_scene::stage::{Geometry, Layer, is_crowd, is_same_ring};
-use dynamo_session::selection::Mode;
 use dynamo_session::shown::ring_data::{Frame, RingData};
 use dynamo_sim::View;
 

@@ -1,11 +1,11 @@
 //! Pointers on the stage: what they press, where, and when a press becomes a line.
 
+use dynamo_analysis::overview::Mode;
 use dynamo_scene::layout::Size;
 use dynamo_scene::shape::{Point, Touch};
 use dynamo_scene::stage::{
     self, CONFLICT, GET_THROUGH, MORE_NODES, ONE_TOKEN, POWER, RELEASE, SCALE, in_crowd,
 };
-use dynamo_session::selection::Mode;
 use dynamo_session::shown::ring_data::{Frame, RingData};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, MouseEvent, PointerEvent};

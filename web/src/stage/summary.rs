@@ -1,15 +1,14 @@
 //! The ring in a few sentences, for screen readers.
 
 use dynamo_analysis::condition::affected_nodes;
+use dynamo_analysis::overview::Mode;
 use dynamo_analysis::replicas::rows;
 use dynamo_core::NodeId;
-use dynamo_session::selection::Mode;
 use dynamo_session::shown::Shown;
+use dynamo_session::words::text;
 use dynamo_sim::english;
 use dynamo_sim::script::FaultKind;
 use itertools::Itertools;
-
-use crate::kit::text::text;
 
 /// The faults, and who stores which version of the key or what the mode shows of the cluster.
 pub(crate) fn summary(shown: &Shown) -> String {

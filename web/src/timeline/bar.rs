@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use dynamo_session::selection::Mode;
+use dynamo_analysis::overview::Mode;
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::Session;
 use dynamo_sim::Time;

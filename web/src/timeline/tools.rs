@@ -3,7 +3,7 @@
 use dynamo_session::session::{Action, Playback};
 use dynamo_session::shown::Shown;
 use dynamo_session::trace::order::Way;
-use dynamo_sim::transcript::millis;
+use dynamo_sim::time::millis;
 use yew::prelude::*;
 
 use crate::kit::tag;

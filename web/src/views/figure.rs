@@ -11,7 +11,8 @@ use dynamo_session::shown::ring_data::RingData;
 use yew::prelude::*;
 
 use super::summary;
-use crate::adapters::pictures::{Draw, Figure};
+use crate::adapters::animation::Draw;
+use crate::adapters::pictures::Figure;
 use crate::kit::hooks::{find, use_size};
 use crate::kit::shapes::element;
 

@@ -6,12 +6,12 @@ use dynamo_analysis::replicas::{NodeRole, ReplicaStatus, Row, statuses};
 use dynamo_core::{Key, RequestId};
 use dynamo_explain::phrases::replicas::status_word;
 use dynamo_session::session::Select;
+use dynamo_session::words::text;
 use dynamo_sim::english;
 
 use super::summary::{nothing, summary};
 use crate::kit::prelude::*;
 use crate::kit::tag;
-use crate::kit::text::text;
 use crate::parts::{self, down};
 use crate::state::shown::PanelProps;
 use crate::state::store::use_dispatch;

@@ -2,6 +2,7 @@
 //! keys, it is the table of `keys.rs`.
 
 use dynamo_analysis::causality::Question;
+use dynamo_analysis::overview::Mode;
 use dynamo_analysis::pick::Pick;
 use dynamo_analysis::replicas::duplicates::dots_of;
 use dynamo_analysis::replicas::{NodeRole, Notation, ReplicaStatus, Row, Version, rows};
@@ -12,9 +13,9 @@ use dynamo_explain::phrases::replicas::{role_words, status_word};
 use dynamo_explain::steps::remarks::{missing_clock, zero_timestamp};
 use dynamo_explain::steps::versions;
 use dynamo_scene::palette::hue;
-use dynamo_session::selection::Mode;
 use dynamo_session::session::Explain;
 use dynamo_session::shown::Shown;
+use dynamo_session::words::text;
 use dynamo_sim::{View, english};
 use itertools::Itertools;
 
@@ -24,7 +25,6 @@ use super::summary::remark;
 use super::walk::skipped_tokens;
 use crate::kit::prelude::*;
 use crate::kit::tag;
-use crate::kit::text::text;
 use crate::parts::{Chip, down, hint, node};
 use crate::state::store::use_dispatch;
 use crate::words::not_written;

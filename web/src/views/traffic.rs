@@ -3,11 +3,11 @@
 mod form;
 
 use dynamo_analysis::inspect::cost::TARGET;
+use dynamo_analysis::overview::Mode;
 use dynamo_check::audit::health::ClientOutcome;
 use dynamo_core::Duration;
 use dynamo_lab::health::Interval;
 use dynamo_lab::histogram::TOO_FEW_SAMPLES;
-use dynamo_session::selection::Mode;
 use dynamo_session::shown::Shown;
 
 use super::durations::durations;

@@ -6,7 +6,7 @@ use dynamo_analysis::inspect::history::Holder;
 use dynamo_analysis::letters::Letters;
 use dynamo_core::{Duration, Key, NodeId, RequestId, Timer};
 use dynamo_explain::phrases::{Names, beliefs};
-use dynamo_sim::{Time, View, transcript};
+use dynamo_sim::{Time, View, time};
 
 /// How a node holds a version, as the end of `n3 ...`.
 pub(crate) fn holder(view: &View, holder: &Holder) -> String {
@@ -45,7 +45,7 @@ pub(crate) fn eyes(view: &View, focus: Option<&Key>, node: NodeId) -> String {
 
 /// A length of time in milliseconds.
 pub(crate) fn millis(length: Duration) -> String {
-    format!("{} ms", transcript::millis(Time(length.as_micros())))
+    format!("{} ms", time::millis(Time(length.as_micros())))
 }
 
 /// How many messages an operation sent, and how many of them after its end.

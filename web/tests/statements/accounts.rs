@@ -1,9 +1,9 @@
 //! Every claim about every request of random runs is checked as a value, before it becomes text.
 
 use dynamo_analysis::account::{Account, Claim, End, Statement};
+use dynamo_check::Known;
 use dynamo_check::audit::Audit;
 use dynamo_check::diagnosis::{Cause, causes_of_flag};
-use dynamo_check::known::Known;
 use dynamo_core::Fact;
 use dynamo_explain::claims::Words;
 use dynamo_sim::trace::EventId;

@@ -5,7 +5,7 @@ use dynamo_core::{Key, NodeId, Operation, Outcome, RequestId, Versions};
 use dynamo_sim::trace::{Ended, EventId, Trace};
 use dynamo_sim::{TraceEvent, View};
 
-use crate::replicas;
+use crate::condition;
 
 /// How many of a key's latest successful puts are considered. Each includes all that its
 /// coordinator stored, and a hot key has thousands.
@@ -153,7 +153,7 @@ impl<'a> Acknowledged<'a> {
             return None;
         }
         for (node, state) in &view.nodes {
-            for (_, versions) in replicas::stored(state, key) {
+            for (_, versions) in condition::stored(state, key) {
                 lost &= self.lacked_by(view, versions);
             }
             if lost == 0 {

@@ -8,7 +8,8 @@ use dynamo_core::knob::Knob;
 use dynamo_core::message::MessageName;
 use dynamo_core::{Change, Duration, Endpoint, Fact, NodeId, RequestId};
 use dynamo_sim::machine::MachineFault::{self, Clock, Fill, Free, Pause, Resume};
-use dynamo_sim::script::{Cut, MessageFault, Rate, Setting};
+use dynamo_sim::rate::Rate;
+use dynamo_sim::script::{Cut, MessageFault, Setting};
 use dynamo_sim::trace::{EventId, Loss, Record};
 use dynamo_sim::{Command, Setup, Time, TraceEvent};
 

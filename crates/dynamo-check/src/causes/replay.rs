@@ -11,8 +11,9 @@
 use dynamo_core::config::Detector;
 use dynamo_core::{Duration, Endpoint, NodeId};
 use dynamo_sim::machine::MachineFault::{Clock, Free, Resume, Slow, Snapshot};
+use dynamo_sim::rate::Rate;
 use dynamo_sim::script::settings::Settings;
-use dynamo_sim::script::{Cut, LinkCommand, MessageFault, Rate, Setting};
+use dynamo_sim::script::{Cut, LinkCommand, MessageFault, Setting};
 use dynamo_sim::trace::{EVENT_WORK, EventId, Record, Recorder};
 use dynamo_sim::world::{Progress, World};
 use dynamo_sim::{Command, Moment, Run, Script, Setup};

@@ -4,8 +4,7 @@ use dynamo_core::RequestId;
 use dynamo_sim::trace::{Ended, EventId, Record};
 use dynamo_sim::{Finding, Moment, Status, TraceEvent};
 
-use crate::causes::Evidence;
-use crate::known::Known;
+use crate::causes::{Evidence, Known};
 
 /// How many events a finding names at most.
 const MOST_GUILTY: usize = 16;

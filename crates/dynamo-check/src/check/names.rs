@@ -4,7 +4,7 @@ use dynamo_core::RequestId;
 use dynamo_sim::Finding;
 use dynamo_sim::trace::Access;
 
-use crate::known::Known;
+use crate::causes::Known;
 
 /// A request with its kind, such as `put c1.2`.
 pub(crate) fn name(request: RequestId, known: &Known) -> String {

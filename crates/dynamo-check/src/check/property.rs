@@ -6,9 +6,8 @@ use dynamo_sim::trace::{EventId, Record};
 use dynamo_sim::{Finding, Moment, Status, Time};
 
 use super::{Breach, Breaches, Named};
-use crate::causes::Evidence;
+use crate::causes::{Evidence, Known};
 use crate::clients::{ClientHistory, Rule};
-use crate::known::Known;
 
 /// A built-in check. The methods are those of [`super::Check`].
 pub(crate) trait Property: CloneProperty {

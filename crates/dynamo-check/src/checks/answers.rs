@@ -9,9 +9,8 @@ use dynamo_core::{Fact, NodeId, RequestId};
 use dynamo_sim::trace::{Ended, EventId};
 use dynamo_sim::{Finding, TraceEvent};
 
-use crate::causes::Evidence;
+use crate::causes::{Evidence, Known};
 use crate::check::property::{Property, Step};
-use crate::known::Known;
 
 /// The name in run texts and links.
 pub(crate) const NAME: &str = "answers";

@@ -15,10 +15,9 @@ use dynamo_sim::trace::{EventId, Settled};
 use dynamo_sim::{Finding, Setup, Status, Time, TraceEvent};
 
 use crate::by_request::{ByRequest, insert_all};
-use crate::causes::Evidence;
+use crate::causes::{Evidence, Known};
 use crate::check::Named;
 use crate::check::property::{Property, Step, Verdict};
-use crate::known::Known;
 use crate::oracle::{Oracle, Place, puts_in};
 
 /// The name in run texts and links.

@@ -15,8 +15,8 @@ use dynamo_sim::trace::{EventId, Record, Recorder};
 use dynamo_sim::world::{Actor, Progress, World};
 use dynamo_sim::{Finding, Script, Status, Time};
 
+use crate::causes::Known;
 use crate::check::property::{Property, Step, Verdict};
-use crate::known::Known;
 
 /// The name in run texts and links.
 pub(crate) const NAME: &str = "determinism";

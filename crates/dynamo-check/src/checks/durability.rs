@@ -12,11 +12,10 @@ use dynamo_core::{Key, RequestId};
 use dynamo_sim::trace::{Ended, Wait};
 use dynamo_sim::{Finding, Status, Time, TraceEvent};
 
-use crate::causes::Evidence;
+use crate::causes::{Evidence, Known};
 use crate::check::property::{Property, Step, Verdict};
 use crate::clients::Rule;
 use crate::detail::STRANDED;
-use crate::known::Known;
 use crate::oracle::StoreCause;
 
 /// The name in run texts and links.

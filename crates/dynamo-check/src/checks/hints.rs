@@ -18,9 +18,8 @@ use dynamo_core::collections::Map;
 use dynamo_core::{Duration, Key, NodeId, Operation, Store, Versions};
 use dynamo_sim::{Finding, Status, Time, TraceEvent};
 
-use crate::causes::Evidence;
+use crate::causes::{Evidence, Known};
 use crate::check::property::{Property, Step, Verdict};
-use crate::known::Known;
 use crate::oracle::{Place, StoreCause, StoreChange};
 
 /// The name in run texts and links.

@@ -10,9 +10,8 @@ use dynamo_core::collections::Map;
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{Finding, Status, Time, TraceEvent};
 
-use crate::causes::Evidence;
+use crate::causes::{Evidence, Known};
 use crate::check::property::{Property, Step, Verdict};
-use crate::known::Known;
 
 /// The name in run texts and links.
 pub(crate) const NAME: &str = "liveness";

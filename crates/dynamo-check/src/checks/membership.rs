@@ -30,10 +30,9 @@ use dynamo_core::{BadChange, Change, Fact, NodeId};
 use dynamo_sim::trace::{EventId, Refused, Wait};
 use dynamo_sim::{Command, Finding, Status, Time, TraceEvent};
 
-use crate::causes::Evidence;
+use crate::causes::{Evidence, Known};
 use crate::check::property::{Property, Step, Verdict};
 use crate::detail::Detail;
-use crate::known::Known;
 
 /// The name in run texts and links.
 pub(crate) const NAME: &str = "membership";

@@ -26,12 +26,11 @@ use dynamo_core::{NodeId, RequestId, Store};
 use dynamo_sim::trace::{Ended, EventId, Started};
 use dynamo_sim::{Finding, Time, TraceEvent, english};
 
-use crate::causes::{Evidence, gap};
+use crate::causes::{Evidence, Known, gap};
 use crate::check::Named;
 use crate::check::property::{Note, Property, Step, Verdict};
 use crate::clients::Rule;
 use crate::detail::REMOVAL;
-use crate::known::Known;
 use crate::model::{Reply, Round};
 use crate::oracle::writers;
 

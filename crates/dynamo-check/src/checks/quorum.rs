@@ -20,9 +20,8 @@ use dynamo_sim::trace::Ended;
 use dynamo_sim::{Finding, TraceEvent};
 
 use crate::by_request::ByRequest;
-use crate::causes::Evidence;
+use crate::causes::{Evidence, Known};
 use crate::check::property::{Property, Step};
-use crate::known::Known;
 use crate::model::{Reply, noted};
 
 const ALTERED: &str = "a replica responded with other versions than its disk had, hints included";

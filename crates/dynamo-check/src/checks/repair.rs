@@ -17,8 +17,8 @@ use dynamo_core::id::Subject;
 use dynamo_core::{Endpoint, Message, NodeId, Operation, RequestId, Slot, Store, Versions};
 use dynamo_sim::{Finding, Status, Time, TraceEvent};
 
+use crate::causes::Known;
 use crate::check::property::{Property, Step, Verdict};
-use crate::known::Known;
 use crate::model::Reply;
 
 /// The name in run texts and links.

@@ -11,8 +11,8 @@ use dynamo_core::collections::Set;
 use dynamo_core::{NodeId, Ring};
 use dynamo_sim::{Finding, Setup, Status, Time};
 
+use crate::causes::Known;
 use crate::check::property::{Property, Step, Verdict};
-use crate::known::Known;
 
 /// The name in run texts and links.
 pub(crate) const NAME: &str = "ring";

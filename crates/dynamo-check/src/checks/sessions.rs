@@ -10,11 +10,10 @@ use dynamo_core::RequestId;
 use dynamo_sim::trace::{Access, Ended, Started};
 use dynamo_sim::{Finding, Status, Time, TraceEvent, english};
 
-use crate::causes::Evidence;
+use crate::causes::{Evidence, Known};
 use crate::check::Named;
 use crate::check::property::{Property, Step, Verdict};
 use crate::checks::overlap::MUST_OVERLAP;
-use crate::known::Known;
 use crate::oracle::{Witnessed, writers};
 
 /// The name in run texts and links.

@@ -5,8 +5,9 @@ use dynamo_core::storage::EngineKind;
 use dynamo_core::{Change, Duration, NodeId, Strictness, Versioning};
 use dynamo_sim::links::Links;
 use dynamo_sim::machine::{MachineFault, MachineState};
+use dynamo_sim::rate::Rate;
+use dynamo_sim::script::ContextChoice;
 use dynamo_sim::script::settings::Settings;
-use dynamo_sim::script::{ContextChoice, Rate};
 use dynamo_sim::trace::{Access, Record, Started};
 use dynamo_sim::{Command, Setup, Time, TraceEvent};
 

@@ -3,7 +3,7 @@
 use dynamo_analysis::account::{Failure, Unhinted};
 use dynamo_core::ring::Replica;
 use dynamo_core::{Duration, NodeId, RequestId};
-use dynamo_sim::script::Rate;
+use dynamo_sim::rate::Rate;
 use dynamo_sim::trace::EventId;
 
 use crate::audit::{Skew, Unseen};

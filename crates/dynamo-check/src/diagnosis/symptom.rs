@@ -9,8 +9,7 @@ use dynamo_sim::TraceEvent;
 use dynamo_sim::trace::{Ended, EventId, Record};
 
 use crate::audit::{Anomaly, Audit, Flag};
-use crate::causes::{Evidence, Observer, PATIENCE};
-use crate::known::Known;
+use crate::causes::{Evidence, Known, Observer, PATIENCE};
 use crate::oracle::writers;
 
 /// An event without a request is recognized by its kind, its node and its time, give or take this.

@@ -5,7 +5,7 @@ use std::fmt::Display;
 use dynamo_core::Versioning;
 use dynamo_sim::english;
 
-use crate::known::Known;
+use crate::causes::Known;
 
 const REPAIRS_WERE_EXACT: &str = "repairs updated the stale replicas and no others";
 

@@ -3,12 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use dynamo_analysis::causality::Question;
-use dynamo_check::audit::Anomaly;
-use dynamo_check::audit::Audit;
-use dynamo_check::audit::Flag;
-use dynamo_check::diagnosis::causes_of_flag;
-use dynamo_check::diagnosis::diagnose;
-use dynamo_check::known::Known;
+use dynamo_check::Known;
+use dynamo_check::audit::{Anomaly, Audit, Flag};
+use dynamo_check::diagnosis::{causes_of_flag, diagnose};
 use dynamo_core::{Key, RequestId};
 use dynamo_sim::trace::{Access, EventId};
 use dynamo_sim::{Run, View};

@@ -1,7 +1,8 @@
 //! Commands in words: what each does, and why one cannot be carried out.
 
 use dynamo_core::message::MessageKind;
-use dynamo_sim::script::{Cut, MessageFault, Rate, Workload};
+use dynamo_sim::rate::Rate;
+use dynamo_sim::script::{Cut, MessageFault, Workload};
 use dynamo_sim::trace::Refused;
 use dynamo_sim::{Command, english};
 

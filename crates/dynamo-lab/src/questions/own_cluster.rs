@@ -3,7 +3,8 @@
 use dynamo_core::collections::map;
 use dynamo_core::ring::Layout;
 use dynamo_core::{Duration, NodeId, Strictness};
-use dynamo_sim::script::{Rate, Trigger};
+use dynamo_sim::rate::Rate;
+use dynamo_sim::script::Trigger;
 use dynamo_sim::{Script, Setup, View};
 
 use super::LabQuestion;

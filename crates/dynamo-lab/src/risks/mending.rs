@@ -3,7 +3,8 @@
 use dynamo_analysis::condition::ending_commands;
 use dynamo_core::{Duration, NodeId, Versioning};
 use dynamo_sim::hold::reference;
-use dynamo_sim::script::{FaultKind, Rate, Setting, Trigger, Workload};
+use dynamo_sim::rate::Rate;
+use dynamo_sim::script::{FaultKind, Setting, Trigger, Workload};
 use dynamo_sim::{Command, Script, Time, View};
 
 use super::rehearsal::Rehearsal;

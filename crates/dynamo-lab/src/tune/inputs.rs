@@ -6,7 +6,8 @@ use dynamo_core::collections::Set;
 use dynamo_core::{Duration, Strictness};
 use dynamo_sim::latency::{Latency, Model};
 use dynamo_sim::randomness::Seed;
-use dynamo_sim::script::{MAX_NODES, Rate, Workload};
+use dynamo_sim::rate::Rate;
+use dynamo_sim::script::{MAX_NODES, Workload};
 use dynamo_sim::time::duration;
 use dynamo_sim::{Command, Script, View};
 

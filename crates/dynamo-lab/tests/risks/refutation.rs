@@ -1,7 +1,8 @@
 //! Tries to do harm with fewer faults than an answer says it takes.
 
 use dynamo_core::{Duration, NodeId};
-use dynamo_lab::risks::{Answers, Outage, Risk, Staleness};
+use dynamo_lab::quorums::Staleness;
+use dynamo_lab::risks::{Answers, Outage, Risk};
 use dynamo_sim::randomness::Seed;
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{Command, Moment, Run, Script, Time};

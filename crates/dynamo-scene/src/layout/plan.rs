@@ -10,7 +10,7 @@ use dynamo_sim::reach::Sides;
 use super::area::{Area, contains};
 use super::detail::Detail;
 use super::lens::Emphasis;
-pub(crate) use super::nodes::Form;
+use super::nodes::Form;
 use super::way::mix;
 use super::{Size, Spot, Way, arc, around, bearing};
 use crate::shape::Point;

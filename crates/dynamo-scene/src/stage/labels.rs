@@ -14,7 +14,8 @@ use super::tiles::tile::Tile;
 use crate::layout::Size;
 use crate::layout::area::Area;
 use crate::layout::detail::Detail;
-use crate::layout::plan::{Form, Plan};
+use crate::layout::nodes::Form;
+use crate::layout::plan::Plan;
 use crate::shape::{Item, Point};
 use crate::stage::parts::scene::side_label;
 

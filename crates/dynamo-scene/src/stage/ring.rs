@@ -18,7 +18,8 @@ use dynamo_sim::View;
 
 use super::parts::scene::Scene;
 use super::parts::text::{SMALLEST, centred, fitted_name};
-use crate::layout::plan::{Form, Plan};
+use crate::layout::nodes::Form;
+use crate::layout::plan::Plan;
 use crate::layout::{angle_of, clockwise};
 use crate::palette::node_class;
 use crate::shape::{Item, Shape, place};

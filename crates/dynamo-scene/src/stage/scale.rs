@@ -12,7 +12,8 @@ use super::tiles::content::{State, Style};
 use super::tiles::tile::Tile;
 use crate::layout::area::Area;
 use crate::layout::detail::Detail;
-use crate::layout::plan::{Form, Plan};
+use crate::layout::nodes::Form;
+use crate::layout::plan::Plan;
 use crate::shape::{Item, Point, Shape};
 
 /// The ID of the link between the magnified ring and the true one.

@@ -20,7 +20,8 @@ use super::parts::scene::Scene;
 
 use crate::layout::area::Area;
 use crate::layout::detail::Detail;
-use crate::layout::plan::{Form, Place, Plan};
+use crate::layout::nodes::Form;
+use crate::layout::plan::{Place, Plan};
 
 /// By how much a tile with a long value may become wider, from the most.
 const WIDER: [f64; 3] = [52.0, 24.0, 0.0];

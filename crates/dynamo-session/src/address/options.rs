@@ -5,11 +5,11 @@ mod layers;
 
 use std::fmt::{self, Display};
 
+use dynamo_analysis::overview::Mode;
 use dynamo_lab::health::variant::Variant;
 use dynamo_lessons::Tab;
 
 use crate::document::route::{Route, part, unknown, variant_name};
-use crate::selection::Mode;
 use crate::selection::topic::Topic;
 use crate::selection::why::Side;
 use crate::session::{Action, Branching, Layer, Layers, Playback, Select, Session, Touring};

@@ -1,12 +1,12 @@
 //! A document as a file or a link, and the script of a new one.
 
+use dynamo_analysis::overview::Mode;
 use dynamo_sim::history::link::Link;
 use dynamo_sim::history::recorded::Recorded;
 use dynamo_sim::history::{Bookmark, BranchTree, Saved};
 use dynamo_sim::{Script, Setup, Time};
 
 use super::Document;
-use crate::selection::Mode;
 use crate::selection::opening::plain_mode;
 use crate::tour::examples;
 use crate::trace::shared::SharedRun;

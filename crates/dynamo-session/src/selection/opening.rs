@@ -3,10 +3,10 @@
 use dynamo_analysis::pick::Pick;
 use dynamo_core::Key;
 use dynamo_sim::history::Bookmark;
+use dynamo_sim::trace::loads::{FIRST_WORKLOAD_KEY, has_workload};
 use dynamo_sim::{Command, Moment, Script};
 
 use super::{Mode, Selection};
-use crate::trace::index::{FIRST_WORKLOAD_KEY, has_workload};
 
 /// The focused key of a new cluster.
 const FIRST_KEY: &str = "basket";

@@ -1,5 +1,6 @@
 //! Applies the user's commands at the playhead, and plays them to their result.
 
+use dynamo_analysis::overview::Mode;
 use dynamo_core::{Change, ClientId, Duration};
 use dynamo_sim::script::OperationCommand;
 use dynamo_sim::trace::Refused;
@@ -11,7 +12,6 @@ use crate::commands::routing;
 use crate::commands::what_if::WhatIf;
 use crate::document::player::Stages;
 use crate::document::{Document, Edit};
-use crate::selection::Mode;
 use crate::selection::look::Look;
 use crate::selection::topic::Topic;
 use crate::trace::order::Turn;

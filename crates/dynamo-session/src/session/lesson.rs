@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use dynamo_analysis::overview::Mode;
 use dynamo_lessons::practice::PracticeProblem;
 use dynamo_sim::history::{BranchTree, Place, Saved};
 use dynamo_sim::{Moment, Script};
@@ -16,7 +17,6 @@ use crate::course::study::{Reader, Study};
 use crate::document::Edit;
 use crate::document::activity::Activity;
 use crate::document::reading::Reading;
-use crate::selection::Mode;
 use crate::selection::step_view::StepView;
 use crate::trace::order::{self, Way};
 

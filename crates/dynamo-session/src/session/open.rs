@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use dynamo_analysis::overview::Mode;
 use dynamo_core::Key;
 use dynamo_sim::history::link::Link;
 use dynamo_sim::history::recorded::Recorded;
@@ -19,8 +20,8 @@ use crate::document::player::Player;
 use crate::document::reminders::Reminders;
 use crate::document::revision::Revised;
 use crate::document::{Document, Edit, Handle};
+use crate::selection::Selection;
 use crate::selection::topic::Topic;
-use crate::selection::{Mode, Selection};
 use crate::tour::chapter::free_play;
 use crate::tour::examples::{Example, Staging};
 use crate::trace::index::key_or_first;

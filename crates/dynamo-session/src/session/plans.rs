@@ -1,5 +1,6 @@
 //! Adds commands that come with their own times: demonstrations, batches and faults of one message.
 
+use dynamo_analysis::overview::Mode;
 use dynamo_core::{Duration, Key};
 use dynamo_sim::script::MessageFault;
 use dynamo_sim::trace::EventId;
@@ -10,7 +11,6 @@ use crate::commands::batch::Batch;
 use crate::commands::message_faults::{commands, is_changeable};
 use crate::commands::plan::Plan;
 use crate::course::study::Study;
-use crate::selection::Mode;
 use crate::trace::order;
 use crate::trace::stops::Stop;
 

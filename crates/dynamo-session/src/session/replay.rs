@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use dynamo_analysis::account::Origin;
 use dynamo_analysis::causality::Question;
+use dynamo_analysis::overview::Mode;
 use dynamo_core::RequestId;
 use dynamo_lab::health::variant::Variant;
 use dynamo_sim::history::{BranchTree, Saved};
@@ -14,7 +15,6 @@ use super::{Action, Explain, Layer, Playback, Select, Session};
 use crate::commands::what_if::choices::Choice;
 use crate::commands::what_if::{Offer, WhatIf};
 use crate::document::replay::{OpenReplay, Outcomes, ReplayVerdict, Replayed};
-use crate::selection::Mode;
 use crate::trace::order::{self, Way};
 
 /// What a replay cannot do for the user.

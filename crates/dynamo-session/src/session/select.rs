@@ -1,11 +1,11 @@
 //! Changes what the user looks at.
 
+use dynamo_analysis::overview::Mode;
 use dynamo_analysis::pick::Pick;
 use dynamo_core::{ClientId, Key, NodeId};
 use dynamo_lessons::Tab;
 
 use super::Session;
-use crate::selection::Mode;
 use crate::selection::tool::Tool;
 use crate::selection::topic::Topic;
 

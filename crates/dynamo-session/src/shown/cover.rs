@@ -1,6 +1,7 @@
 //! The moment that a run or a lesson is about, for a topic's card and for print.
 
 use dynamo_analysis::condition::settling::is_changing;
+use dynamo_analysis::overview::Mode;
 use dynamo_core::Key;
 use dynamo_core::collections::Set;
 use dynamo_explain::steps::StepSubject;
@@ -11,9 +12,9 @@ use dynamo_sim::{Moment, Run, Script, Time, View};
 use super::ring_data::RingData;
 use crate::course::study::{Reader, Study};
 use crate::document::file::default_mode;
+use crate::selection::Selection;
 use crate::selection::opening::first_key;
 use crate::selection::step_view::StepView;
-use crate::selection::{Mode, Selection};
 use crate::session::{Action, Playback, Session};
 use crate::trace::shared::SharedRun;
 

@@ -4,6 +4,7 @@
 use std::rc::Rc;
 
 use dynamo_analysis::condition::has_departed;
+use dynamo_analysis::overview::Mode;
 use dynamo_analysis::pick::Pick;
 use dynamo_core::NodeId;
 use dynamo_explain::phrases::machines;
@@ -11,7 +12,6 @@ use dynamo_sim::{Command, Moment, TraceEvent};
 
 use super::Shown;
 use super::health::Report;
-use crate::selection::Mode;
 
 impl Shown {
     /// The health chart, until a command has stopped the traffic or followed its end.

@@ -8,12 +8,12 @@ use dynamo_lab::health::variant::Variant;
 use dynamo_lab::health::{Interval, Timeline, interval_for};
 use dynamo_sim::script::{Trigger, Workload};
 use dynamo_sim::trace::EventId;
+use dynamo_sim::trace::loads::{has_workload, workloads};
 use dynamo_sim::{Command, Moment, Script, Time};
 
 use crate::document::Document;
 use crate::selection::step_view::StepView;
 use crate::session::{Action, Explain, Jump, Session};
-use crate::trace::index::{has_workload, workloads};
 use crate::trace::shared::SharedRun;
 use crate::words;
 

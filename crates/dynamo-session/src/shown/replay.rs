@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use dynamo_analysis::account::Account;
+use dynamo_analysis::overview::Mode;
 use dynamo_analysis::pick::Pick;
 use dynamo_analysis::replies;
 use dynamo_core::RequestId;
@@ -13,7 +14,7 @@ use dynamo_sim::{View, english};
 
 use super::ring_data::{Magnifier, RingData};
 use crate::document::replay::{Difference, ReplayVerdict, Replayed, latency, returned};
-use crate::selection::{Mode, Selection};
+use crate::selection::Selection;
 use crate::session::{Session, VALUES_STAY};
 use crate::trace::shared::SharedRun;
 

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use dynamo_analysis::overview::Mode;
 use dynamo_analysis::pick::Pick;
 use dynamo_analysis::quorums::Quorums;
 use dynamo_analysis::requests::trail::Trail;
@@ -15,7 +16,7 @@ use dynamo_sim::trace::EventId;
 use dynamo_sim::{Moment, View};
 
 use super::seats;
-use crate::selection::{Mode, Selection};
+use crate::selection::Selection;
 use crate::session::Session;
 use crate::tour::chapter::Chapter;
 use crate::trace::flags;

@@ -3,7 +3,8 @@
 use dynamo_analysis::condition::{ending_commands, is_affected};
 use dynamo_core::config::Detector;
 use dynamo_explain::phrases::{FaultWords, Headline, Names, StatusWords};
-use dynamo_sim::script::{FaultKind, Rate};
+use dynamo_sim::rate::Rate;
+use dynamo_sim::script::FaultKind;
 use dynamo_sim::{Command, Script, View};
 
 use super::{ClusterProblem, Concern, Remedy, named};

@@ -1,12 +1,12 @@
 //! The examples. Their scripts are in `examples/`. Most have a transcript of the same
 //! name in `tests/transcripts`, which `UPDATE_EXPECT=1 cargo test` generates from the script.
 
+use dynamo_analysis::overview::Mode;
 use dynamo_core::wire;
 use dynamo_lab::health::variant::Variant;
 use dynamo_lessons::Tab;
 use dynamo_sim::{Script, Time};
 
-use crate::selection::Mode;
 use crate::selection::look::Look;
 
 const REPLAY_ORIGINAL: &str = "Replay the original";

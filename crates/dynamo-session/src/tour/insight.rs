@@ -8,6 +8,7 @@ mod reads;
 mod writes;
 
 use dynamo_analysis::account::{Account, Statement};
+use dynamo_analysis::overview::Mode;
 use dynamo_analysis::replicas::{Notation, merged};
 use dynamo_core::{Key, NodeId, RequestId, Versioning};
 use dynamo_explain::claims::Words;
@@ -16,7 +17,6 @@ use dynamo_explain::steps::{RunStep, StepKind, StepSubject, versions};
 use dynamo_sim::view::RequestView;
 use dynamo_sim::{View, english};
 
-use crate::selection::Mode;
 use crate::tour::chapter::Chapter;
 use crate::tour::prediction::PredictionVerdict;
 use crate::trace::shared::SharedRun;

@@ -17,6 +17,7 @@ mod conflicts;
 mod facts;
 mod quorums;
 
+use dynamo_analysis::overview::Mode;
 use dynamo_core::knob::Knob;
 use dynamo_core::{ClientId, Key, NodeId, RequestId, Strictness, Value};
 use dynamo_explain::steps::versions;
@@ -24,14 +25,13 @@ use dynamo_lessons::Tab;
 use dynamo_sim::machine::MachineFault;
 use dynamo_sim::reach::is_running;
 use dynamo_sim::script::{ContextChoice, OperationCommand, OperationKind, Setting};
-use dynamo_sim::{Command, View, hold};
+use dynamo_sim::{Command, View, hold, reach};
 
 use super::examples::{Example, MERKLE_REPAIR};
 use crate::commands::presets::Preset;
-use crate::commands::presets::partition::{self, CLIENTS};
+use crate::commands::presets::partition::CLIENTS;
 use crate::commands::proposal;
 use crate::merge::unmerged;
-use crate::selection::Mode;
 use crate::selection::look::Look;
 use crate::tour::chapter::Chapter;
 use crate::tour::prediction::Prediction;
@@ -493,7 +493,7 @@ fn crash_all(facts: &Facts, nodes: &[NodeId], question: &'static str) -> Suggest
 /// So many replicas that a put needs a fallback without them, if the cluster can still serve it.
 fn victims<'a>(facts: &'a Facts) -> Option<&'a [NodeId]> {
     let (view, n) = (facts.view, facts.primaries.len());
-    let walk = partition::Walk::of(view, facts.key);
+    let walk = reach::Walk::of(view, facts.key);
     let is_possible = |down: &&[NodeId]| {
         let is_up = |it| !down.contains(&it);
         walk.has_quorum(facts.quorum(), &is_up) && walk.responses(&is_up)[1] > 0

@@ -17,9 +17,7 @@ use dynamo_sim::transcript::{self, DotNames, Row, RowFilter};
 use dynamo_sim::{Command, Moment, Run, Time, TraceEvent};
 use itertools::Itertools;
 
-pub use dynamo_sim::trace::loads::FIRST_WORKLOAD_KEY;
-use dynamo_sim::trace::loads::Loads;
-pub(crate) use dynamo_sim::trace::loads::{has_workload, workloads};
+use dynamo_sim::trace::loads::{FIRST_WORKLOAD_KEY, Loads};
 pub(crate) use keys::request_of;
 use keys::{Reader, operation_key};
 

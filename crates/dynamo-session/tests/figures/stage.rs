@@ -1,11 +1,11 @@
 //! What the ring shows of dropped messages, outages and lessons.
 
+use dynamo_analysis::overview::Mode;
 use dynamo_analysis::pick::Pick;
 use dynamo_core::Duration;
 use dynamo_scene::layout::Size;
 use dynamo_scene::shape::{Item, Touch};
 use dynamo_session::course::study::{Reader, Study};
-use dynamo_session::selection::Mode;
 use dynamo_session::session::{Action, Clock, Jump, Navigate, Select, Session, Touring, UserInput};
 use dynamo_session::shown::ring_data::{Frame, RingData};
 use dynamo_session::tour::chapter::Chapter;

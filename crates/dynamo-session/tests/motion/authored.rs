@@ -1,8 +1,8 @@
 //! Every caption of an author is shown for long enough to be read.
 
+use dynamo_analysis::overview::Mode;
 use dynamo_explain::steps::notes::Note;
 use dynamo_session::host::figure;
-use dynamo_session::selection::Mode;
 use dynamo_session::session::{Clock, Playback, Select, Session};
 use dynamo_session::tour::examples;
 use dynamo_session::trace::order::Way;

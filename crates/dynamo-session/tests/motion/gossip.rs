@@ -1,10 +1,10 @@
 //! A viewer can follow the news from node to node, and sees that a suspicion does not spread.
 
 use dynamo_analysis::gossip;
+use dynamo_analysis::overview::Mode;
 use dynamo_analysis::pick::Pick;
 use dynamo_core::NodeId;
 use dynamo_session::commands::presets::Preset;
-use dynamo_session::selection::Mode;
 use dynamo_session::selection::topic::Topic;
 use dynamo_session::session::{Action, Clock, Jump, Select, Session, UserInput};
 use itertools::Itertools;

@@ -261,7 +261,7 @@ fn an_outage_beside_a_chart_has_only_its_headline() {
         after(&hinted("nodes=5 positions=even", "basket"), Action::in_turn(Preset::Partition));
     let texts = |is_brief| {
         let picture = draw(
-            &RingData { is_brief, mode: dynamo_session::selection::Mode::Keys, ..sight(&session) },
+            &RingData { is_brief, mode: dynamo_analysis::overview::Mode::Keys, ..sight(&session) },
             LAPTOP,
         );
         picture

@@ -6,13 +6,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::f64::consts::TAU;
 
 use dynamo_analysis::condition::{Copies, has_departed};
+use dynamo_analysis::overview::Mode;
 use dynamo_analysis::pick::Pick;
 use dynamo_analysis::replicas::{NodeRole, ReplicaStatus, statuses};
 use dynamo_core::{Key, Message, NodeId, Store};
 use dynamo_scene::layout::{Size, angle_of};
 use dynamo_scene::shape::{Item, Point, Shape};
 use dynamo_session::commands::presets::Preset;
-use dynamo_session::selection::Mode;
 use dynamo_session::session::{Action, Jump, Navigate, Select, Session, UserInput};
 use dynamo_session::shown::ring_data::{Frame, RingData};
 use dynamo_session::trace::shared::SharedRun;

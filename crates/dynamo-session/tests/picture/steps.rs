@@ -3,12 +3,12 @@
 
 use std::collections::BTreeSet;
 
+use dynamo_analysis::overview::Mode;
 use dynamo_analysis::pick::Pick;
 use dynamo_core::{Endpoint, Key, NodeId, Versions};
 use dynamo_explain::phrases::Names;
 use dynamo_explain::steps::RunStep;
 use dynamo_scene::shape::Item;
-use dynamo_session::selection::Mode;
 use dynamo_session::session::{Navigate, Playback, Select, Session};
 use dynamo_session::shown::ring_data::{Frame, RingData};
 use dynamo_session::tour::examples::RUNS;

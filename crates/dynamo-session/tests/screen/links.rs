@@ -111,7 +111,7 @@ fn no_option_opens_a_layer_in_a_lesson_or_an_embed_or_a_replay_under_traffic() {
 #[test]
 fn a_damaged_link_opens_what_was_sent() {
     let plain = clicked(&["crash n3", "c1 put basket milk"]);
-    let all_keys = plain.reduce(Select::Mode(dynamo_session::selection::Mode::Keys));
+    let all_keys = plain.reduce(Select::Mode(dynamo_analysis::overview::Mode::Keys));
     for shown in [plain, all_keys, without_crash()] {
         let link = link(&shown);
         let mut damaged = vec![

@@ -1,9 +1,9 @@
 //! Live traffic, its report, and the same run with another setting.
 
+use dynamo_analysis::overview::Mode;
 use dynamo_analysis::replicas::merged;
 use dynamo_lab::health::variant::Variant;
 use dynamo_session::commands::presets::Preset;
-use dynamo_session::selection::Mode;
 use dynamo_session::session::{Action, Branching, Clock, Navigate, Playback, Select, Session};
 use dynamo_session::shown::health::Report;
 use dynamo_session::trace::shared::SharedRun;

@@ -1,9 +1,10 @@
 //! What the stage and the line below its caption say at rest.
 
+use dynamo_analysis::overview::Mode;
 use dynamo_core::NodeId;
 use dynamo_scene::layout::Size;
 use dynamo_session::commands::presets::Preset;
-use dynamo_session::selection::{Mode, why};
+use dynamo_session::selection::why;
 use dynamo_session::session::{Action, Explain, Jump, Navigate, Playback, Select, Session};
 use dynamo_session::shown::Shown;
 use dynamo_session::shown::health::Report;

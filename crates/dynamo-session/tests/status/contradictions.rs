@@ -1,9 +1,9 @@
 //! States in which the parts of a screen could easily disagree.
 
+use dynamo_analysis::overview::Mode;
 use dynamo_analysis::replicas::merged;
 use dynamo_core::NodeId;
 use dynamo_session::commands::presets::Preset;
-use dynamo_session::selection::Mode;
 use dynamo_session::session::{Action, Jump, Navigate, Playback, Select, Session, UserInput};
 
 use super::agreement::{WIDE, assert_agrees};

@@ -1,8 +1,8 @@
 //! After random clicks, "Recover all" leads back, and the status agrees with the convergence check.
 
+use dynamo_analysis::overview::Mode;
 use dynamo_check::cursor::CheckCursor;
 use dynamo_core::Duration;
-use dynamo_session::selection::Mode;
 use dynamo_session::session::{Action, Jump, Playback, Select, Session};
 use dynamo_session::status::Concern;
 use dynamo_sim::trace::Wait;

@@ -1,11 +1,11 @@
 //! A list of steps becomes a lesson file that students can solve, and that file a list again.
 
+use dynamo_analysis::overview::Mode;
 use dynamo_lessons::Tab;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::course::outline::{Choice, Outline, StepRole};
 use dynamo_session::course::study::Reader;
 use dynamo_session::files::opening;
-use dynamo_session::selection::Mode;
 use dynamo_session::selection::look::Look;
 use dynamo_session::session::{Action, Navigate, Playback, Session};
 use dynamo_sim::randomness::Seed;

@@ -1,8 +1,8 @@
 //! Steps keep their order when they are inserted, edited, moved and deleted.
 
+use dynamo_analysis::overview::Mode;
 use dynamo_lessons::Tab;
 use dynamo_session::commands::presets::Preset;
-use dynamo_session::selection::Mode;
 use dynamo_session::session::{
     Action, Branching, Clock, Jump, Navigate, Playback, Select, Session, UserInput,
 };

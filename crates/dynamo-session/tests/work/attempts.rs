@@ -5,7 +5,7 @@ use dynamo_session::address;
 use dynamo_session::course::progress::lessons;
 use dynamo_session::course::results::Results;
 use dynamo_session::course::study::Reader;
-use dynamo_session::session::{Action, Author, Jump, Playback, Session};
+use dynamo_session::session::{Action, Author, Jump, Playback};
 use dynamo_session::storage::homework::Note;
 use dynamo_session::storage::workspace::Arrival;
 use dynamo_sim::history::Place;

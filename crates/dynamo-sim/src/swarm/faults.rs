@@ -7,9 +7,8 @@ use dynamo_core::{Duration, Endpoint, Key, NodeId, Operation, Outcome};
 use super::draw::Draw;
 use crate::latency::Model;
 use crate::machine::{Drift, MAX_SKEW, MachineFault};
-use crate::script::{
-    Command, ContextChoice, Cut, LinkCommand, OperationKind, Rate, Script, Setting,
-};
+use crate::rate::Rate;
+use crate::script::{Command, ContextChoice, Cut, LinkCommand, OperationKind, Script, Setting};
 use crate::time::{Moment, Time};
 use crate::trace::{EventId, Record, Recorder, TraceEvent};
 use crate::world::{Progress, World};

@@ -1,6 +1,7 @@
 //! When workloads run.
 
-use crate::script::{Rate, Workload};
+use crate::rate::Rate;
+use crate::script::Workload;
 use crate::trace::{Record, TraceEvent};
 use crate::{Command, Moment, Script};
 

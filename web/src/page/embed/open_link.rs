@@ -4,8 +4,8 @@ use dynamo_session::session::Action;
 use web_sys::HtmlAnchorElement;
 use yew::prelude::*;
 
-use crate::adapters::address::{self, Form};
-use crate::platform::location::UNGRADED;
+use crate::adapters::address;
+use crate::platform::location::{Form, UNGRADED};
 use crate::state::store::{Dispatch, use_dispatch};
 
 #[derive(PartialEq, Properties)]

@@ -13,12 +13,12 @@ use wasm_bindgen::JsValue;
 use yew::functional::UseForceUpdateHandle;
 
 use super::replies;
-use crate::adapters::address::{self, Form};
+use crate::adapters::address;
 use crate::kit::hooks::{use_intersection, use_window_event};
 use crate::kit::prelude::*;
 use crate::page::ring::Power;
 use crate::platform::frame::{field, use_messages};
-use crate::platform::location::hash;
+use crate::platform::location::{Form, hash};
 use crate::platform::query::Query;
 use crate::state::store::Dispatch;
 

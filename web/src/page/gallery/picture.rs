@@ -36,7 +36,7 @@ pub(crate) fn Picture(PictureProps { lesson }: &PictureProps) -> Html {
 
 #[cfg(test)]
 mod tests {
-    use dynamo_session::selection::Mode;
+    use dynamo_analysis::overview::Mode;
     use dynamo_session::shown::cover::{self, COVERS};
     use dynamo_session::shown::ring_data::RingData;
 

@@ -1,8 +1,8 @@
 //! Decides what the ring shows of a session on a surface. It needs no browser.
 
 use dynamo_analysis::condition::settling::is_changing;
+use dynamo_analysis::overview::Mode;
 use dynamo_analysis::pick::Pick;
-use dynamo_session::selection::Mode;
 use dynamo_session::selection::topic::Topic;
 use dynamo_session::session::Session;
 use dynamo_session::shown::Shown;

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use dynamo_analysis::condition::has_departed;
 use dynamo_core::Key;
 use dynamo_lessons::Tab;
 use dynamo_session::commands::offers;
@@ -9,7 +10,7 @@ use dynamo_session::commands::presets::Preset;
 use dynamo_session::selection::topic::Topic;
 use dynamo_session::session::{Action, Select};
 use dynamo_session::shown::Shown;
-use dynamo_session::status::{ClusterStatus, has_departed};
+use dynamo_session::status::ClusterStatus;
 use dynamo_sim::script::Workload;
 use dynamo_sim::{Command, english};
 use gloo_timers::callback::Timeout;

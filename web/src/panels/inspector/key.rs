@@ -5,12 +5,13 @@ use dynamo_core::Key;
 use dynamo_explain::phrases::Tone;
 use dynamo_session::session::Select;
 use dynamo_session::shown::Shown;
+use dynamo_session::words::text;
 use yew::prelude::*;
 
 use super::layout::{facts, section, tile, tiles, title};
 use super::operations::history;
 use crate::kit::tag;
-use crate::kit::text::{fact, list as commas, text};
+use crate::kit::text::{fact, list as commas};
 use crate::parts::node;
 use crate::state::store::Dispatch;
 

@@ -9,6 +9,7 @@ use dynamo_scene::palette;
 use dynamo_session::shown::log::writers;
 use dynamo_session::shown::phrase::{Phrase, verb};
 use dynamo_session::shown::{Shown, is_put};
+use dynamo_session::words::text;
 use dynamo_sim::english;
 use dynamo_sim::trace::{Ended, Started};
 use dynamo_sim::view::RequestView;
@@ -17,7 +18,7 @@ use yew::prelude::*;
 
 use super::layout::slot;
 use crate::kit::tag;
-use crate::kit::text::{length, text};
+use crate::kit::text::length;
 use crate::parts::{chip, link, why};
 use crate::state::store::Dispatch;
 

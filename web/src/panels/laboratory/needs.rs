@@ -2,7 +2,8 @@
 
 use dynamo_lab::measure::Measure;
 use dynamo_lab::questions::Shows;
-use dynamo_sim::script::{OperationKind, Rate};
+use dynamo_sim::rate::Rate;
+use dynamo_sim::script::OperationKind;
 use dynamo_sim::{Command, Script};
 
 /// Why no seed of this script can have data for a metric, if its commands already show that.

@@ -11,6 +11,7 @@ use dynamo_scene::palette::hue;
 use dynamo_session::merge::Merging;
 use dynamo_session::session::{Action, Merge};
 use dynamo_session::shown::Shown;
+use dynamo_session::words::text;
 use dynamo_sim::english;
 use itertools::Itertools;
 
@@ -24,7 +25,6 @@ use crate::kit::hooks::{focus_first, use_size};
 use crate::kit::pane::rewind;
 use crate::kit::prelude::*;
 use crate::kit::tag::button;
-use crate::kit::text::text;
 use crate::parts::{Chip, Term};
 use crate::state::store::use_dispatch;
 

@@ -2,11 +2,11 @@
 
 use dynamo_merge::json::Matching;
 use dynamo_merge::{Content, List};
+use dynamo_session::words::text;
 
 use super::markup::span;
 use crate::kit::fields::use_select;
 use crate::kit::prelude::*;
-use crate::kit::text::text;
 
 /// The props of [`MatchingField`].
 #[derive(PartialEq, Properties)]

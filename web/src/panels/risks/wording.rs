@@ -1,7 +1,8 @@
 //! The four questions, and their answers in words.
 
 use dynamo_core::{Strictness, Versioning};
-use dynamo_lab::risks::{Answers, Cause, Conflict, Outage, Quorums, Risk, Staleness};
+use dynamo_lab::quorums::{Quorums, Staleness};
+use dynamo_lab::risks::{Answers, Cause, Conflict, Outage, Risk};
 use dynamo_sim::View;
 
 /// An answer.

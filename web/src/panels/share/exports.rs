@@ -2,12 +2,12 @@
 
 use super::ShareProps;
 use super::subject::{LessonFile, Subject};
-use crate::adapters::address::{self, Form};
-use crate::adapters::files;
 use crate::adapters::package::Package;
 use crate::adapters::pictures::{EXPORTS, Export, take_along};
+use crate::adapters::{address, files};
 use crate::kit::prelude::*;
 use crate::kit::tag;
+use crate::platform::location::Form;
 use crate::state::store::Dispatch;
 use crate::words::SAVE_AS_A_FILE;
 

@@ -1,9 +1,9 @@
 //! What stands below the request form: the answer, or a reason why there is none.
 
+use dynamo_analysis::overview::Mode;
 use dynamo_analysis::requests::latest_request;
 use dynamo_core::ClientId;
 use dynamo_session::commands::forms::{OperationForm, Verb};
-use dynamo_session::selection::Mode;
 use dynamo_session::shown::Shown;
 use dynamo_sim::trace::Ended;
 

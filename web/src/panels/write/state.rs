@@ -2,14 +2,14 @@
 
 use std::rc::Rc;
 
+use dynamo_analysis::overview::Mode;
 use dynamo_analysis::requests::latest_request;
 use dynamo_core::{ClientId, Key};
 use dynamo_session::commands::forms::{OperationErrors, OperationForm, Verb};
-use dynamo_session::selection::Mode;
 use dynamo_session::session::{Action, Select, Session, UserInput};
 use dynamo_session::shown::Shown;
-use dynamo_session::trace::index::FIRST_WORKLOAD_KEY;
 use dynamo_session::trace::shared::SharedRun;
+use dynamo_sim::trace::loads::FIRST_WORKLOAD_KEY;
 
 use super::FormState;
 use super::options::use_for_merge;

@@ -6,12 +6,12 @@ use dynamo_core::{ClientId, Key};
 use dynamo_session::session::Select;
 use dynamo_session::trace::index::clients;
 use dynamo_session::trace::shared::SharedRun;
+use dynamo_session::words::text;
 
 use super::{FormState, Piece, change};
 use crate::kit::fields::{Field, on_type, use_select};
 use crate::kit::hooks::{find, use_media};
 use crate::kit::prelude::*;
-use crate::kit::text::text;
 use crate::state::store::use_dispatch;
 
 /// The characters that fit into a field with a line of its own.

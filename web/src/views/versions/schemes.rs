@@ -7,6 +7,7 @@ use dynamo_core::{Key, Versioning};
 use dynamo_session::selection::step_view::Scheme;
 use dynamo_session::shown::Shown;
 use dynamo_session::trace::shared::SharedRun;
+use dynamo_session::words::text;
 use dynamo_sim::trace::{Ended, Trace};
 use dynamo_sim::{Moment, View};
 use itertools::Itertools;
@@ -15,7 +16,7 @@ use super::graph::Graph;
 use crate::kit::fields::use_select;
 use crate::kit::prelude::*;
 use crate::kit::tag;
-use crate::kit::text::{text, value};
+use crate::kit::text::value;
 use crate::words::not_written;
 
 /// The most versions of each run. Below that, the stored ones are shown, or else the last two.

@@ -6,7 +6,7 @@ use dynamo_core::storage::EngineKind;
 use dynamo_core::{Key, Outcome, RequestId};
 use dynamo_sim::TraceEvent;
 
-use crate::known::Known;
+use crate::causes::Known;
 use crate::oracle::Place;
 
 #[derive(Clone, Debug, Default)]

@@ -18,10 +18,9 @@ use dynamo_sim::{Command, Finding, Setup, Time, TraceEvent};
 
 use super::route::{Route, Standby};
 use super::setbacks::{Common, Incident, Setback};
-use crate::causes::{Evidence, NOW};
+use crate::causes::{Evidence, Known, NOW};
 use crate::check::property::Step;
 use crate::conditions::is_wrong_on_purpose;
-use crate::known::Known;
 use crate::model::{Flight, noted};
 
 #[derive(Clone, Debug, Default)]

@@ -8,7 +8,7 @@ use dynamo_core::collections::Set;
 use dynamo_core::{Endpoint, NodeId, Ring, Strictness, Zone};
 use dynamo_sim::trace::{Access, EventId, Started};
 
-use crate::known::Known;
+use crate::causes::Known;
 
 /// The nodes that run but cannot serve as replicas.
 #[derive(Clone, Debug, Default, PartialEq)]

@@ -9,8 +9,8 @@ use dynamo_core::{Fact, History, Key, Message, NodeId, Operation, Store, Timer};
 use dynamo_sim::trace::EventId;
 use dynamo_sim::{Finding, TraceEvent};
 
+use crate::causes::Known;
 use crate::check::property::Step;
-use crate::known::Known;
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Stages {

@@ -6,8 +6,8 @@ use dynamo_core::membership::{Membership, Stage, Stamp};
 use dynamo_core::{Fact, Key, NodeId, Ring, Shared, Store};
 use dynamo_sim::{Finding, TraceEvent};
 
+use crate::causes::Known;
 use crate::check::property::Step;
-use crate::known::Known;
 
 const RULE: &str = "a change took effect before this primary had transferred the key";
 

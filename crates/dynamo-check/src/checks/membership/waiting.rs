@@ -8,9 +8,9 @@ use dynamo_sim::trace::Wait;
 use dynamo_sim::{Finding, Status, Time};
 
 use super::NAME;
+use crate::causes::Known;
 use crate::check::Named;
 use crate::detail::Detail;
-use crate::known::Known;
 
 /// The status of a change that has not taken effect.
 pub(super) fn status(now: Time, is_healthy: bool, known: &Known) -> Status {

@@ -21,8 +21,8 @@ use dynamo_core::{Endpoint, Fact, Message, NodeId, NotFound, Strictness};
 use dynamo_sim::trace::{Access, EventId, Started};
 use dynamo_sim::{Finding, TraceEvent};
 
+use crate::causes::Known;
 use crate::check::property::Step;
-use crate::known::Known;
 use crate::model::{Reply, Round, noted};
 
 /// The rule that was broken.

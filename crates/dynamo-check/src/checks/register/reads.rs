@@ -6,10 +6,9 @@ use dynamo_core::{Key, RequestId, Shared, Sibling};
 use dynamo_sim::trace::{Access, Ended, Started};
 use dynamo_sim::{Finding, TraceEvent};
 
-use crate::causes::Evidence;
+use crate::causes::{Evidence, Known};
 use crate::check::property::Step;
 use crate::check::{Named, names};
-use crate::known::Known;
 use crate::oracle::writers;
 
 type Versions = Shared<Set<RequestId>>;

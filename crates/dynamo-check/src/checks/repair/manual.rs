@@ -6,10 +6,10 @@ use dynamo_core::{Fact, Key, NodeId, RequestId, Store, Versioning};
 use dynamo_sim::trace::{DiskFault, EventId};
 use dynamo_sim::{Finding, TraceEvent};
 
+use crate::causes::Known;
 use crate::check::Named;
 use crate::check::property::Step;
 use crate::detail::Detail;
-use crate::known::Known;
 use crate::oracle::StoreCause;
 
 #[derive(Clone, Debug, Default)]

@@ -10,7 +10,7 @@ use dynamo_analysis::pick::Pick;
 use dynamo_analysis::quorums::Quorums;
 use dynamo_analysis::replicas::ReplicaStatus;
 use dynamo_analysis::wait::TimerWait;
-use dynamo_analysis::{gossip, replicas};
+use dynamo_analysis::{gossip, replicas, requests};
 use dynamo_check::audit::Discard;
 use dynamo_core::id::{Subject, TaskKind};
 use dynamo_core::message::{GetOutcome, MessageName};
@@ -95,7 +95,7 @@ impl<'a> Scene<'a> {
         focus: Option<&'a Key>,
         pick: Option<&'a Pick>,
     ) -> Self {
-        let request = focus.and_then(|key| replicas::latest_request(view, key));
+        let request = focus.and_then(|key| requests::latest_request(view, key));
         let is_selected = matches!(pick, Some(Pick::Key(key)) if focus == Some(key));
         Scene {
             view,

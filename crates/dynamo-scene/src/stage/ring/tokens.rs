@@ -5,7 +5,7 @@ use dynamo_core::NodeId;
 
 use crate::layout::angle_of;
 use crate::layout::area::Area;
-use crate::layout::plan::Form;
+use crate::layout::nodes::Form;
 use crate::shape::{Item, Point};
 use crate::stage::parts::scene::Scene;
 use crate::stage::parts::text::{centred, text_width};

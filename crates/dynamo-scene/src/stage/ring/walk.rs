@@ -7,7 +7,7 @@ use dynamo_core::ring::Position;
 use dynamo_explain::phrases::replicas::role_words;
 
 use super::{MOST_ITEMS, extent, has_free_tokens};
-use crate::layout::plan::Form;
+use crate::layout::nodes::Form;
 use crate::layout::{angle_of, spread};
 use crate::mark::cross;
 use crate::shape::{Item, Shape};

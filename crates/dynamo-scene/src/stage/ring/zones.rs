@@ -7,7 +7,8 @@ use dynamo_core::{Duration, Zone};
 use dynamo_explain::phrases::length;
 use dynamo_sim::latency::Model;
 
-use crate::layout::plan::{Form, Plan};
+use crate::layout::nodes::Form;
+use crate::layout::plan::Plan;
 use crate::shape::{Item, Shape};
 use crate::stage::parts::scene::Scene;
 

@@ -21,7 +21,7 @@ use dynamo_sim::view::NodeView;
 
 use super::conditions::missing_sibling;
 use super::content::{Content, Group, Note, State, Style};
-use crate::layout::plan::Form;
+use crate::layout::nodes::Form;
 use crate::palette::node_class;
 use crate::stage::parts::preference::Choice;
 use crate::stage::parts::scene::Scene;

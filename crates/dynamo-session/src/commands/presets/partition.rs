@@ -4,8 +4,7 @@
 use dynamo_analysis::network;
 use dynamo_core::{Change, ClientId, Endpoint, Key, Member, NodeId};
 use dynamo_scene::layout::Layout;
-pub(crate) use dynamo_sim::reach::Walk;
-use dynamo_sim::reach::is_running;
+use dynamo_sim::reach::{Walk, is_running};
 use dynamo_sim::script::Cut;
 use dynamo_sim::{Command, View, english};
 use itertools::Itertools;

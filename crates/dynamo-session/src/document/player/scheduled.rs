@@ -3,6 +3,7 @@
 
 use std::rc::Rc;
 
+use dynamo_analysis::overview::Mode;
 use dynamo_core::Duration;
 use dynamo_sim::Moment;
 use dynamo_sim::trace::EventId;
@@ -11,7 +12,6 @@ use super::authored::Authored;
 use super::schedule::{Click, Schedule, Showing};
 use super::speed::{Rate, STILL_FRAME};
 use super::{Habits, Player, Watched};
-use crate::selection::Mode;
 use crate::trace::shared::SharedRun;
 
 /// A script is scheduled in parts of about so many cues and records, so that no frame stalls.

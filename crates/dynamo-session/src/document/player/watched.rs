@@ -1,5 +1,6 @@
 //! What the viewer is looking at. Only what is drawn there takes time.
 
+use dynamo_analysis::overview::Mode;
 use dynamo_analysis::pick::Pick;
 use dynamo_core::{ClientId, Duration, Key};
 use dynamo_lessons::Tab;
@@ -7,8 +8,8 @@ use dynamo_sim::Moment;
 use dynamo_sim::rate::Rate;
 use dynamo_sim::script::Workload;
 
+use crate::selection::Selection;
 use crate::selection::why::Side;
-use crate::selection::{Mode, Selection};
 use crate::trace::shared::Viewer;
 
 /// The part of the selection on which a schedule depends.

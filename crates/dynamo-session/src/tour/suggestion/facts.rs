@@ -3,13 +3,13 @@
 use dynamo_analysis::condition::settling;
 use dynamo_analysis::network::reaches;
 use dynamo_core::{ClientId, Fact, Key, NodeId, RequestId, Versioning, Versions};
-use dynamo_sim::reach::{are_connected, is_running};
+use dynamo_sim::reach::{Walk, are_connected, is_running};
 use dynamo_sim::trace::{Access, Ended, EventId};
 use dynamo_sim::view::RequestView;
 use dynamo_sim::{Command, TraceEvent, View, reach};
 use itertools::Itertools;
 
-use crate::commands::presets::partition::{CLIENTS, Walk};
+use crate::commands::presets::partition::CLIENTS;
 use crate::commands::proposal;
 use crate::tour::chapter::Chapter;
 use crate::trace::shared::SharedRun;

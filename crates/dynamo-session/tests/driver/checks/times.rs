@@ -2,9 +2,9 @@
 
 use std::ops::Range;
 
+use dynamo_analysis::overview::Mode;
 use dynamo_core::id::{Subject, TaskKind};
 use dynamo_core::{Fact, Message, Store};
-use dynamo_session::selection::Mode;
 use dynamo_session::session::{Action, Session, Stored};
 use dynamo_sim::trace::Access;
 use dynamo_sim::{Time, TraceEvent, View};

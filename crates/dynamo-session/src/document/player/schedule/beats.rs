@@ -2,6 +2,7 @@
 
 use std::mem::discriminant;
 
+use dynamo_analysis::overview::Mode;
 use dynamo_core::Duration;
 use dynamo_explain::phrases::overview::MANY_HOPS;
 use dynamo_explain::steps::{Plot, is_takeover, noted};
@@ -13,7 +14,6 @@ use super::features::{Feature, Motion};
 use super::motions::{Motions, Span};
 use super::{Showing, Topic};
 use crate::document::player::reading_time::{reading_time, time_to_read};
-use crate::selection::Mode;
 
 /// The time to recognize a known caption, in milliseconds.
 pub(crate) const GLANCE: f64 = 400.0;

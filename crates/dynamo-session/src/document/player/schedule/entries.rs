@@ -1,5 +1,6 @@
 //! Where captions appear, and what they describe.
 
+use dynamo_analysis::overview::Mode;
 use dynamo_core::Duration;
 use dynamo_explain::steps::{End, Plot, StepKind, Steps};
 use dynamo_sim::Moment;
@@ -7,7 +8,6 @@ use dynamo_sim::trace::EventId;
 
 use super::Showing;
 use super::highlights::Highlight;
-use crate::selection::Mode;
 
 /// A cue is skipped if this many follow it within `CROWDED`.
 const READABLE: usize = 10;

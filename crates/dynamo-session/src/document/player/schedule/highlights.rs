@@ -5,12 +5,12 @@ mod gossip;
 mod keys;
 mod trees;
 
+use dynamo_analysis::overview::Mode;
 use dynamo_core::Duration;
 use dynamo_sim::{Moment, Time};
 
 use super::Showing;
 use super::features::{Feature, Flight, Motion};
-use crate::selection::Mode;
 use crate::trace::shared::SharedRun;
 pub(crate) use trees::is_left_to_trees;
 

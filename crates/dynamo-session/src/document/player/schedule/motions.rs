@@ -1,5 +1,6 @@
 //! What moves on the stage, and how much real time that takes without any caption.
 
+use dynamo_analysis::overview::Mode;
 use dynamo_core::id::Subject;
 use dynamo_core::{Fact, Message};
 use dynamo_explain::steps::{Plot, StepKind, Steps};
@@ -10,7 +11,6 @@ use super::features::{Feature, Flight, Motion, feature};
 use super::highlights::{self, Highlight};
 use super::{Showing, Times, Topic};
 use crate::document::player::speed::SLOWEST;
-use crate::selection::Mode;
 use crate::trace::shared::SharedRun;
 
 /// The real time of a message's flight, in milliseconds. A quick one takes less.

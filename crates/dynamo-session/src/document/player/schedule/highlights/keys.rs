@@ -1,7 +1,7 @@
 //! The keys that move: in All keys every write that is drawn, and beside the Merkle view a batch.
 
 use dynamo_analysis::gossip;
-use dynamo_analysis::overview::is_new_to;
+use dynamo_analysis::overview::{Mode, is_new_to};
 use dynamo_core::Endpoint;
 use dynamo_core::id::Subject;
 use dynamo_explain::phrases::overview::news;
@@ -9,7 +9,6 @@ use dynamo_explain::steps::StepKind;
 
 use super::super::features::feature;
 use super::{Feature, Flight, Highlight, Showing, is_left_to_trees};
-use crate::selection::Mode;
 use crate::trace::shared::SharedRun;
 
 /// A step with this many requests is a batch. Two are a conflict.
