@@ -3,8 +3,8 @@
 //!
 //! | Question | Answer |
 //! |---|---|
-//! | Which nodes belong to the cluster? | [`Standing`], [`has_departed`] |
-//! | What does a replica lack, and is that on its way? | [`Copies`], [`Lack`] |
+//! | Which nodes belong to the cluster? | `Standing`, [`has_departed`] |
+//! | What does a replica lack, and is that on its way? | [`Copies`], `Lack` |
 //! | What blocks a membership change? | [`Stall`] |
 //! | Which faults are active, and which of them stops a write? | [`affected_nodes`], [`write_obstacle`] |
 //! | What ends them? | [`ending_commands`] |

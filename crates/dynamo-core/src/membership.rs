@@ -48,7 +48,7 @@ use crate::work;
 /// 1. [`Membership::judge`] checks the change, and [`History::announce`] adds it at one node.
 /// 2. Nodes exchange their histories. Each node merges the other's with [`History::merge`] and marks
 ///    what it has seen with [`History::see`]. Once all nodes have, the change is agreed.
-/// 3. Every old owner in [`Pending::moves`] copies its keys to the new owners and marks that with
+/// 3. Every old owner in `Pending::moves` copies its keys to the new owners and marks that with
 ///    [`History::give`].
 /// 4. The new ring is in effect. Once all nodes have marked that with [`History::see`], the change is
 ///    over.

@@ -1,8 +1,8 @@
 //! A node: its state, and [`Node::step`], which passes every input to the code that handles it.
 //!
-//! The modules follow the paper: [`put`], [`get`], `replica`, `forward`, `read_repair`, [`handoff`], [`sync`],
-//! [`gossip`], [`transfer`], `misplaced`, `detector`, `phi`, `buffer`, [`library`] and
-//! [`admission`]. Ours are [`retry`], [`reap`], `fence`, `bootstrap`, `routing` and `reconfigure`.
+//! The modules follow the paper: `put`, `get`, `replica`, `forward`, `read_repair`, `handoff`, [`sync`],
+//! `gossip`, `transfer`, `misplaced`, `detector`, `phi`, `buffer`, `client_routing` and
+//! `admission`. Ours are `retry`, `reap`, `fence`, `bootstrap`, `routing` and `reconfigure`.
 
 mod admission;
 mod bootstrap;
@@ -86,7 +86,7 @@ impl Node {
     /// Like [`Node::new`], but validates the configuration, and later each request.
     ///
     /// R and W belong to a request, not to [`Config`]. This node refuses a request whose `needed` is
-    /// 0 with [`Refusal::TooFewReachable`](crate::Refusal::TooFewReachable), in which both numbers
+    /// 0 with `Refusal::TooFewReachable`, in which both numbers
     /// are 0, and asks no replica.
     ///
     /// ```

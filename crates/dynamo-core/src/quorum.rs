@@ -162,7 +162,7 @@ pub enum Standing {
 }
 
 /// A node that answered, and the place of the preference list that it fills. Made from a
-/// [`Replica`](crate::Replica).
+/// `Replica`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Responder {
     /// The node that answered.

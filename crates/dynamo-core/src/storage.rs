@@ -7,9 +7,9 @@
 //!
 //! | engine | stores | survives a crash |
 //! |---|---|---|
-//! | [`Memory`] | each write at once | all writes |
-//! | [`Buffered`] | writes together, from a write buffer (6.1) | flushed writes |
-//! | [`Log`] | each write as a record with checksums | all writes, and a part of a torn record |
+//! | `Memory` | each write at once | all writes |
+//! | `Buffered` | writes together, from a write buffer (6.1) | flushed writes |
+//! | `Log` | each write as a record with checksums | all writes, and a part of a torn record |
 //!
 //! All three are simulated in memory. For a real database, see [`crate::byte_store`].
 

@@ -2,9 +2,9 @@
 //!
 //! | mode | a version is named by | of two concurrent writes |
 //! |---|---|---|
-//! | [`Dotted`] | its dot; all versions share one context | both always survive |
-//! | [`Clocks`] | its own vector clock | both survive, unless they had the same coordinator |
-//! | [`Newest`] | a timestamp of its coordinator | one survives |
+//! | `Dotted` | its dot; all versions share one context | both always survive |
+//! | `Clocks` | its own vector clock | both survive, unless they had the same coordinator |
+//! | `Newest` | a timestamp of its coordinator | one survives |
 //!
 //! A set of versions changes only by a new write or by [`Versions::merge`], and replicas only
 //! merge. All nodes of a cluster use the same mode, so sets of two modes never meet. The empty set

@@ -133,7 +133,7 @@ impl Goal {
     }
 
     /// When the run reaches the target, up to `until`: at the event, or for a check at the end of
-    /// the run. [`Step::goal_reached`](crate::Step::goal_reached) also applies the requirements,
+    /// the run. `LessonStep::goal_reached` also applies the requirements,
     /// and it alone judges `goal result`.
     pub fn reached(&self, run: &Run, until: Moment) -> Option<Moment> {
         match &self.target {

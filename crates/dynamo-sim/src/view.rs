@@ -57,7 +57,7 @@ pub struct View {
     pub requests: ByRequest<Shared<RequestView>>,
     /// Those that have not ended.
     pub under_way: Set<RequestId>,
-    /// Those that ended within [`LATELY`] of the last end, and when.
+    /// Those that ended within `LATELY` of the last end, and when.
     pub ends: Vec<(Time, RequestId)>,
     /// What commands have made of the links.
     pub links: Links,

@@ -53,7 +53,7 @@ const MAX_RANGES: u32 = 32_768;
 /// Why a ring is not possible.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum BadRing {
-    /// Q is not a power of two from 2 to [`MAX_RANGES`].
+    /// Q is not a power of two from 2 to `MAX_RANGES`.
     #[error("{0} partitions, expected a power of two from 2 to {MAX_RANGES}")]
     Partitions(u16),
     /// There are no members.
@@ -65,7 +65,7 @@ pub enum BadRing {
     /// This node is not a member.
     #[error("{0} is no member of the ring")]
     NoMember(NodeId),
-    /// There are no tokens, or more than [`MAX_RANGES`] in all.
+    /// There are no tokens, or more than `MAX_RANGES` in all.
     #[error("{0} tokens of all nodes together, expected from 1 to {MAX_RANGES}")]
     Tokens(u32),
     /// Strategy 3 needs at least one partition for each unit of weight.

@@ -26,12 +26,12 @@ impl Session {
         Reading { document: &self.document, grades: &self.user.grades, now: self.playhead() }
     }
 
-    /// Short for [`Reading::is_step_over`].
+    /// Short for `Reading::is_step_over`.
     pub fn is_step_over(&self) -> bool {
         self.reading().is_step_over()
     }
 
-    /// Short for [`Reading::awaits_prediction`].
+    /// Short for `Reading::awaits_prediction`.
     pub fn awaits_prediction(&self) -> bool {
         self.reading().awaits_prediction()
     }

@@ -17,7 +17,7 @@ pub enum Limit {
     Bytes(usize),
     /// [`MAX_TIME`].
     Time,
-    /// [`MAX_PUTS_PER_KEY`]. The run continues without the further puts.
+    /// `MAX_PUTS_PER_KEY`. The run continues without the further puts.
     Puts,
     /// The limit on work, whose [name](Limit::name) is `work`.
     Work,
