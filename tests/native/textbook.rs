@@ -6,8 +6,7 @@ use dynamo_sim::history::Saved;
 use dynamo_sim::history::link::Link;
 use dynamo_sim::script::FIELDS;
 use dynamo_sim::{Moment, Run, Script, Setup, Time, swarm};
-use dynamo_testkit::key;
-use dynamo_testkit::parse;
+use dynamo_testkit::{key, parse};
 
 const ABCD: &str = r#"nodes=3 n=2 positions="A: 10, B: 45, C: 72, D: 60" key-positions="K: 50""#;
 

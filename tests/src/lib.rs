@@ -24,8 +24,8 @@ impl Transcript {
     /// Its script. For an example, that is the page's file of the same name, so the transcript is
     /// out of date as soon as the two differ.
     pub fn script(&self) -> Script {
-        let examples =
-            Path::new(env!("CARGO_MANIFEST_DIR")).join("../crates/dynamo-session/src/tour/examples");
+        let examples = Path::new(env!("CARGO_MANIFEST_DIR"))
+            .join("../crates/dynamo-session/src/tour/examples");
         let example = fs::read_to_string(examples.join(format!("{}.txt", self.name)));
         match example.as_ref().unwrap_or(&self.text).parse() {
             Ok(script) => script,

@@ -1,8 +1,7 @@
 //! `dynamo explain`: a run as the page tells it, in one line for each step.
 
 use dynamo_explain::narrative;
-use dynamo_explain::narrative::Row;
-use dynamo_explain::narrative::summary;
+use dynamo_explain::narrative::{Row, summary};
 use dynamo_explain::phrases::shares::automatic_scale;
 use dynamo_explain::review::Review;
 use dynamo_sim::trace::idle::idle;

@@ -4,12 +4,9 @@ use dynamo_analysis::gossip::Phase;
 use dynamo_analysis::inspect::history::VersionHistory;
 use dynamo_analysis::{gossip, replicas};
 use dynamo_core::{Key, NodeId};
-use dynamo_explain::phrases::clocks::clock_text;
-use dynamo_explain::phrases::clocks::included_writes;
-use dynamo_explain::phrases::replicas::role_words;
-use dynamo_explain::phrases::replicas::status_word;
-use dynamo_sim::Run;
-use dynamo_sim::View;
+use dynamo_explain::phrases::clocks::{clock_text, included_writes};
+use dynamo_explain::phrases::replicas::{role_words, status_word};
+use dynamo_sim::{Run, View};
 use dynamo_testkit::at;
 use expect_test::expect;
 

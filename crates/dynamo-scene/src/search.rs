@@ -2,27 +2,19 @@
 
 mod spacing;
 
-use dynamo_analysis::inspect::search::Level;
-use dynamo_analysis::inspect::search::Search;
-use dynamo_analysis::inspect::search::is_past;
-use dynamo_analysis::letters::Letters;
-use dynamo_analysis::letters::is_own_label;
+use dynamo_analysis::inspect::search::{Level, Search, is_past};
+use dynamo_analysis::letters::{Letters, is_own_label};
 use dynamo_analysis::replicas::Notation;
 use dynamo_analysis::replicas::duplicates::dots_of;
-use dynamo_core::Versioning;
-use dynamo_core::Versions;
 use dynamo_core::wire::Hash;
+use dynamo_core::{Versioning, Versions};
 use dynamo_explain::excerpt;
-use dynamo_explain::phrases::Names;
-use dynamo_explain::phrases::clocks::version_clock;
-use dynamo_explain::phrases::listed;
-use dynamo_explain::phrases::clocks::distinguishing_clock;
-use dynamo_explain::phrases::search::brief_headline;
-use dynamo_explain::phrases::search::headline;
+use dynamo_explain::phrases::clocks::{distinguishing_clock, version_clock};
+use dynamo_explain::phrases::search::{brief_headline, headline};
 use dynamo_explain::phrases::text::isolated;
-use dynamo_sim::View;
-use dynamo_sim::english;
+use dynamo_explain::phrases::{Names, listed};
 use dynamo_sim::trace::Trace;
+use dynamo_sim::{View, english};
 
 use crate::canvas::{Canvas, TEXT, cut, label_width};
 use crate::layout::area::Area;

@@ -4,21 +4,14 @@ use std::f64::consts::TAU;
 
 use dynamo_analysis::gossip;
 use dynamo_analysis::requests::trail::Trail;
-use dynamo_core::Fact;
-use dynamo_core::NodeId;
+use dynamo_core::{Fact, NodeId};
 use dynamo_scene::layout::{BAND, CENTRE};
 use dynamo_scene::palette::node_class;
 use dynamo_scene::shape::{Item, Point, Shape};
 use dynamo_scene::stage;
-use dynamo_scene::stage::Drawing;
-use dynamo_scene::stage::LAYERS;
-use dynamo_scene::stage::Layer;
-use dynamo_scene::stage::is_same_ring;
-use dynamo_sim::Run;
-use dynamo_sim::TraceEvent;
-use dynamo_sim::View;
-use dynamo_testkit::at;
-use dynamo_testkit::key;
+use dynamo_scene::stage::{Drawing, LAYERS, Layer, is_same_ring};
+use dynamo_sim::{Run, TraceEvent, View};
+use dynamo_testkit::{at, key};
 use proptest::prelude::*;
 
 const KINDS: [&str; 5] = [

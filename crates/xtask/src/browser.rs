@@ -5,10 +5,9 @@ use std::process::Command;
 use std::sync::Mutex;
 use std::{env, fs};
 
-use crate::Outcome;
-use crate::page;
 use crate::shell::{self, browser_tests, capture, command, find, root};
 use crate::tools::{self, Tool};
+use crate::{Outcome, page};
 
 /// The name of both the program and its Debian package.
 const HEADLESS_SHELL: &str = "chromium-headless-shell";

@@ -1,10 +1,8 @@
 //! The page: `trunk serve` while it is being worked on, and the release page in `dist/`, a folder
 //! that any web server can put under any path.
 
-use std::env;
-use std::fs;
 use std::path::PathBuf;
-use std::thread;
+use std::{env, fs, thread};
 
 use crate::shell::{self, capture, cargo_home, command, command_with, root};
 use crate::tools::{self, Tool};

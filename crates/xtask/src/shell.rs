@@ -1,13 +1,11 @@
 //! Running other programs: where, with which PATH, and what they said.
 
-use std::env;
 use std::ffi::OsString;
-use std::fs;
 use std::io::{BufRead, BufReader, Read};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::sync::LazyLock;
-use std::thread;
+use std::{env, fs, thread};
 
 use crate::Outcome;
 use crate::progress::Progress;

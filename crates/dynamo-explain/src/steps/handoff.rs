@@ -1,8 +1,6 @@
 //! Fallbacks and hints. A handoff ends when its hints are deleted.
 
-use dynamo_analysis::account::Account;
-use dynamo_analysis::account::Claim;
-use dynamo_analysis::account::MessageObstacle;
+use dynamo_analysis::account::{Account, Claim, MessageObstacle};
 use dynamo_core::id::TaskKind;
 use dynamo_core::message::{MessageName, Write};
 use dynamo_core::{Endpoint, Fact, Key, Message, NodeId, Operation, Outcome, Strictness};
@@ -13,8 +11,7 @@ use super::narrator::{MOST_READ, Narrator};
 use super::subject::{StepKind, StepSubject};
 use super::timeline::{At, Timeline};
 use super::writes::WriteWords;
-use crate::claims::Fragment;
-use crate::claims::Words;
+use crate::claims::{Fragment, Words};
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Handoff {

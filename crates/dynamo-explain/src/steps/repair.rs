@@ -2,8 +2,7 @@
 //! differ, and the replicas agree again.
 
 use dynamo_analysis::condition::fenced_holders;
-use dynamo_analysis::writes::EndedWrite;
-use dynamo_analysis::writes::Fate;
+use dynamo_analysis::writes::{EndedWrite, Fate};
 use dynamo_core::collections::Set;
 use dynamo_core::message::Found;
 use dynamo_core::{Duration, Endpoint, Fact, Key, Message, NodeId, RequestId};
@@ -15,9 +14,7 @@ use super::obstacles::kept_copy;
 use super::remarks::duplicate_clocks;
 use super::subject::{StepKind, StepSubject};
 use super::timeline::{At, RunStep, Timeline};
-use super::writes::ReadRepairWords;
-use super::writes::RepairTarget;
-use super::writes::anti_entropy_refused;
+use super::writes::{ReadRepairWords, RepairTarget, anti_entropy_refused};
 use crate::phrases::{key_words, length};
 
 /// The children of a node in a Merkle tree.

@@ -2,9 +2,7 @@
 
 use std::fmt;
 
-use dynamo_analysis::account::Attempt;
-use dynamo_analysis::account::Claim;
-use dynamo_analysis::account::Fault;
+use dynamo_analysis::account::{Attempt, Claim, Fault};
 use dynamo_analysis::replicas::Notation;
 use dynamo_core::clock::Dot;
 use dynamo_core::{Endpoint, Key, NodeId, Operation, Outcome, RequestId, Versions};

@@ -1,15 +1,12 @@
 //! The hints that wait, and the replicas that stay out of date, with their causes.
 
-use dynamo_analysis::condition::is_affected;
-use dynamo_analysis::condition::survey::Gap;
-use dynamo_analysis::condition::survey::Survey;
-use dynamo_analysis::condition::write_obstacle;
+use dynamo_analysis::condition::survey::{Gap, Survey};
+use dynamo_analysis::condition::{is_affected, write_obstacle};
 use dynamo_core::{ClientId, Key, NodeId, RequestId, Store, Timer};
 use dynamo_explain::phrases::obstacle_predicate;
 use dynamo_explain::steps::obstacles::repair_wait;
 use dynamo_explain::steps::versions;
-use dynamo_sim::reach::are_connected;
-use dynamo_sim::reach::is_running;
+use dynamo_sim::reach::{are_connected, is_running};
 use dynamo_sim::script::FaultKind;
 use dynamo_sim::trace::DiskFault;
 use dynamo_sim::{Command, Moment, TraceEvent, View, english};

@@ -7,11 +7,7 @@ use dynamo_core::{Endpoint, Fact, NodeId, RequestId, Strictness, Timer};
 use dynamo_sim::trace::{Access, Ended, EventId, Trace};
 use dynamo_sim::{Moment, Time, TraceEvent, View, hold};
 
-use super::Passage;
-use super::Passages;
-use super::Plot;
-use super::armed;
-use super::behind;
+use super::{Passage, Passages, Plot, armed, behind};
 use crate::claims::Words;
 use crate::phrases::Names;
 use crate::steps::naming::Naming;

@@ -10,8 +10,7 @@ use dynamo_sim::{Command, TraceEvent, View, english};
 
 use super::plot::{Event, Kind};
 use super::{Author, holders};
-use crate::phrases::FaultWords;
-use crate::phrases::MACHINE_TITLE;
+use crate::phrases::{FaultWords, MACHINE_TITLE};
 use crate::walkthrough::{WhyLine, WhyStep};
 
 /// The list of events has the rest.

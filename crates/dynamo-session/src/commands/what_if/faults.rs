@@ -1,11 +1,8 @@
 //! The faults that a replay can do without: their lines in a script, and their names.
 
-use dynamo_explain::phrases::FaultWords;
-use dynamo_explain::phrases::Names;
 use dynamo_explain::phrases::text::instant;
-use dynamo_sim::script::Cut;
-use dynamo_sim::script::FaultKind;
-use dynamo_sim::script::Trigger;
+use dynamo_explain::phrases::{FaultWords, Names};
+use dynamo_sim::script::{Cut, FaultKind, Trigger};
 use dynamo_sim::{Command, Script, english};
 
 /// One fault from its start to its end, by the indices of its lines.

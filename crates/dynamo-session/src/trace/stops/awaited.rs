@@ -1,7 +1,6 @@
 //! The results that playback waits for after a command.
 
-use dynamo_analysis::condition::blocks_writes;
-use dynamo_analysis::condition::settling;
+use dynamo_analysis::condition::{blocks_writes, settling};
 use dynamo_core::{NodeId, RequestId};
 use dynamo_sim::script::FaultChange;
 use dynamo_sim::{Command, View};
