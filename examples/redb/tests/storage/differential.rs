@@ -1,25 +1,12 @@
 //! Random operations and restarts have the same outcomes on redb as on the memory engine.
 
 use dynamo_core::byte_store::ByteEngine;
+use dynamo_core::clock::{CausalContext, Dot};
 use dynamo_core::id::{MAX_KEY_BYTES, MAX_VALUE_BYTES};
-use dynamo_core::Boot;
-use dynamo_core::clock::CausalContext;
-use dynamo_core::Change;
-use dynamo_core::ClientId;
-use dynamo_core::Config;
-use dynamo_core::clock::Dot;
-use dynamo_core::Engine;
-use dynamo_core::Key;
-use dynamo_core::LocalTime;
-use dynamo_core::NodeId;
-use dynamo_core::Operation;
-use dynamo_core::RequestId;
-use dynamo_core::Shared;
-use dynamo_core::Slot;
-use dynamo_core::Store;
-use dynamo_core::Value;
-use dynamo_core::Versioning;
-use dynamo_core::Versions;
+use dynamo_core::{
+    Boot, Change, ClientId, Config, Engine, Key, LocalTime, NodeId, Operation, RequestId, Shared,
+    Slot, Store, Value, Versioning, Versions,
+};
 use dynamo_redb::RedbStore;
 use fastrand::Rng;
 use redb::Database;
