@@ -24,9 +24,14 @@ pub fn unconfirmed_writes(view: &View, get: &RequestView) -> Option<String> {
 
 /// Explains the timestamp of a put, if it is zero because its coordinator's clock was behind.
 pub fn zero_timestamp(view: &View, put: RequestId) -> Option<String> {
+    Some(zero_timestamp_line(view, put)? + ".")
+}
+
+/// The same as a line of "Why?", which has no full stop.
+pub(crate) fn zero_timestamp_line(view: &View, put: RequestId) -> Option<String> {
     let node = view.name(stopped_clock(view, put)?);
     let version = Naming::new(view, Style::Letters).of_put(put);
-    Some(format!("{node}’s clock was behind and cannot go below zero, so {version} has t=0 ms."))
+    Some(format!("{node}’s clock was behind and cannot go below zero, so {version} has t=0 ms"))
 }
 
 /// What a replica lacks although it shows the letter: `a clock of A`.

@@ -11,6 +11,7 @@ use dynamo_sim::{TraceEvent, english};
 
 use super::{State, WhyLine, WhyStep, Writer};
 use crate::phrases::conflicts;
+use crate::steps::remarks::zero_timestamp_line;
 
 impl Writer<'_> {
     /// `outages` includes the records in which hints were delivered.
@@ -99,6 +100,7 @@ impl Writer<'_> {
             seen => line.add(" replaces the siblings {}", &[self.clocks(seen)]),
         }
         step.lines.push(line);
+        step.lines.extend(zero_timestamp_line(self.view, put).as_deref().map(WhyLine::text));
         if let (Store::Hints(owner), Some(own)) = (birth.store, attempt.outsider())
             && attempt.contact(own).is_none()
         {

@@ -46,6 +46,20 @@ fn outline(story: &Story) -> String {
     story.steps.iter().map(step).collect::<Vec<_>>().join("\n")
 }
 
+#[test]
+fn a_timestamp_of_zero_is_explained_in_a_story_and_in_the_steps_of_its_put() {
+    const REASON: &str = "n1’s clock was behind and cannot go below zero, so B has t=0 ms";
+    let (run, story) = last_story(
+        "setup nodes=3 versions=lww\nat 1s c1 put cart milk via n1\nat 2s clock n1 -5s\n\
+         at 3s c1 put cart eggs via n1\nat 4s c1 get cart via n2",
+    );
+    assert!(outline(&story).contains(REASON), "{}", outline(&story));
+
+    let view = run.get().view_at(dynamo_sim::Moment::end_of(run.known_until()));
+    let steps = run.walkthrough(&view, dynamo_testkit::request(1, 2)).expect("the put").steps;
+    assert!(steps.iter().flat_map(|step| &step.lines).any(|line| line.to_string() == REASON));
+}
+
 /// The puts whose versions are in any slot that a node has for a key.
 fn stored(view: &View, node: NodeId, key: &Key) -> BTreeSet<RequestId> {
     let slots = view.nodes[&node].disk.iter().filter(|(slot, _)| slot.key == *key);

@@ -10,6 +10,7 @@ use dynamo_sim::trace::{Ended, EventId};
 use super::{Author, holders, puts_in};
 use crate::phrases::setback_predicate;
 use crate::steps::counted_fallbacks;
+use crate::steps::remarks::zero_timestamp_line;
 use crate::walkthrough::{WhyLine, WhyStep, Writer};
 
 impl Author<'_> {
@@ -29,6 +30,7 @@ impl Author<'_> {
         let verb = if writer.verb() == "delete" { "writes" } else { "puts" };
         let mut step = self.step(format!("{} {verb} {name}", put.client), birth);
         step.lines.push(self.copies(&writer, moment, if is_over { &quorum } else { &[] }));
+        step.lines.extend(zero_timestamp_line(self.view, put).as_deref().map(WhyLine::text));
         step.lines.push(self.outcome(&writer, &quorum, is_over));
         // Which versions a client had seen matters where two puts meet.
         if self.found.len() > 1 && !writer.has_timestamps() {
