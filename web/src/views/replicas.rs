@@ -194,7 +194,7 @@ fn Replica(props: &ReplicaProps) -> Html {
             <td><div class="statuses">
                 { down(row.is_up) }
                 <span class={classes!("state", if row.is_up { status_class(row.status) } else { "is-open" })}>{ status_word(row.status) }</span>
-                if let Some(lack) = lack { <span class="state is-stale">{ lack }</span> }
+                if let Some(lack) = lack { <span class="state is-stale lack">{ lack }</span> }
                 <button type="button" class="link why" aria-label={format!("Why? {name}, {of}")} onclick={ask}>{ "Why?" }</button>
             </div></td>
         </tr>
