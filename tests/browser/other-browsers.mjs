@@ -5,7 +5,7 @@ import { spawn } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { after, before, describe, test } from "node:test";
 import { pathToFileURL } from "node:url";
-import { Builder, By, Key, until } from "selenium-webdriver";
+import { Builder, By, error as errors, Key } from "selenium-webdriver";
 import { waitForServer } from "selenium-webdriver/http/util.js";
 import { findFreePort } from "selenium-webdriver/net/portprober.js";
 import { useFixedFrames } from "./helpers/frame-clock.mjs";
@@ -53,13 +53,22 @@ function describeBrowser([name, [[program, ...args], capabilities]]) {
       site?.stop();
     });
 
+    // The page may replace an element between two commands, and in WebKit even during a search.
+    const poll = async (condition) => {
+      try {
+        return await condition();
+      } catch (cause) {
+        if (cause instanceof errors.StaleElementReferenceError) return false;
+        throw cause;
+      }
+    };
     // WebDriver's own timeout says neither what is missing nor what is there.
-    const wait = (condition, what) => driver.wait(condition, PATIENCE).catch(async (cause) => {
+    const wait = (condition, what) => driver.wait(() => poll(condition), PATIENCE).catch(async (cause) => {
       const state = await driver.executeScript(() => [location.href, window.firstError, document.body.innerText].join(" | ")).catch(String);
       const script = await driver.executeScript(() => window.dynamo?.text()).catch(String);
       throw new Error(`Waiting for ${what} failed (${cause.message}). The page: ${state} | ${script}`.replace(/\s+/g, " "), { cause });
     });
-    const find = (locator) => wait(until.elementLocated(locator), locator);
+    const find = (locator) => wait(async () => (await driver.findElements(locator))[0], locator);
     const control = (label) => find(By.xpath(`//*[self::button or self::label][normalize-space()="${label}" or @aria-label="${label}"]`));
     // Unlike Playwright, WebDriver neither waits for an element to stop moving nor notices a miss.
     const click = (label) => wait(async () => {
@@ -105,7 +114,7 @@ function describeBrowser([name, [[program, ...args], capabilities]]) {
       // The preview in Share is an iframe too, and may still be loading.
       await driver.get("about:blank");
       await driver.get(host.origin.replace("localhost", "127.0.0.1"));
-      await wait(until.titleIs("Course"), "the host");
+      await wait(async () => (await driver.getTitle()) === "Course", "the host");
       // A lazy iframe replaces its blank document after the host has loaded.
       await wait(async () => {
         await driver.switchTo().defaultContent();
@@ -144,9 +153,9 @@ function describeBrowser([name, [[program, ...args], capabilities]]) {
     });
 
     test("Back closes a dialog and an explanation, also after a reload, and a button leaves no entry", async () => {
+      const countOf = (selector) => driver.executeScript((it) => document.querySelectorAll(it).length, selector);
       const has = (selector, count) => wait(async () => {
-        const isLate = (await driver.findElements(By.css("[data-late]"))).length > 0;
-        return !isLate && (await driver.findElements(By.css(selector))).length === count;
+        return (await countOf("[data-late]")) === 0 && (await countOf(selector)) === count;
       }, `${count} of ${selector}`);
       // WebDriver's own Back may wait for a page load that never comes.
       const go = (entries) => driver.executeScript((delta) => window.history.go(delta), entries);
