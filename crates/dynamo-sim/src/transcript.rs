@@ -19,7 +19,7 @@ use crate::trace::{EventId, Trace};
 use arrivals::Arrival;
 pub use dot_names::DotNames;
 use events::RowWriter;
-pub use facts::stores_hint;
+pub use facts::{RowWords, fact_words, retry_words, stores_hint};
 pub use filter::RowFilter;
 pub use reasons::{refused, unknown_outcome};
 

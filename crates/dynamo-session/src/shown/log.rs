@@ -6,12 +6,11 @@ use dynamo_core::{Message, Operation, Outcome, RequestId, Sibling, Slot, Store};
 use dynamo_explain::phrases::{ended_after, label, refusal};
 use dynamo_sim::script::MessageFault;
 use dynamo_sim::trace::{Access, Ended};
-use dynamo_sim::transcript::{Row, unknown_outcome};
+use dynamo_sim::transcript::{Row, RowWords, fact_words, retry_words, unknown_outcome};
 use dynamo_sim::{Command, TraceEvent, hold};
 
 use super::phrase::{Detail, Phrase, puts_of, verb};
 use super::{Shown, is_put};
-use crate::trace::index::request_of;
 use crate::words::text;
 
 /// Further keys that a disk fault has changed are only counted.
@@ -49,8 +48,8 @@ fn reworded(shown: &Shown, row: &Row) -> Option<Entry> {
                 }
             }
         }
-        TraceEvent::OperationRetried { request, .. } => {
-            with_request(shown, row, *request, Phrase::own_request)?
+        TraceEvent::OperationRetried { request, attempt, .. } => {
+            with_request(shown, retry_words(*request, attempt), Phrase::own_request)?
         }
         TraceEvent::OperationEnded { request, ended } => result(shown, *request, ended)?,
         TraceEvent::MessageSent { .. } => sent("", row.id)?,
@@ -60,11 +59,13 @@ fn reworded(shown: &Shown, row: &Row) -> Option<Entry> {
             return Some(Entry { what: sent("held: ", *id)?, note: Phrase::default() });
         }
         TraceEvent::MessageDelayed { sent: id, .. } => sent("delayed: ", *id)?,
-        TraceEvent::Noted { fact, .. } => {
-            with_request(shown, row, request_of(fact)?, Phrase::request)?
+        TraceEvent::Noted { node, fact } => {
+            let words = fact_words(&shown.run.index().names, (*node).into(), fact);
+            with_request(shown, words, Phrase::request)?
         }
-        TraceEvent::ClientNoted { fact, .. } => {
-            with_request(shown, row, request_of(fact)?, Phrase::own_request)?
+        TraceEvent::ClientNoted { client, fact } => {
+            let words = fact_words(&shown.run.index().names, (*client).into(), fact);
+            with_request(shown, words, Phrase::own_request)?
         }
         TraceEvent::CommandApplied { command: Command::Message(message, fault), .. } => {
             let verb = match fault {
@@ -104,15 +105,13 @@ fn reworded(shown: &Shown, row: &Row) -> Option<Entry> {
     Some(Entry { what, note: Phrase::new(&row.note) })
 }
 
-/// The transcript's words around the name of a request. A key may look like its ID, but comes first.
+/// The transcript's words around the page's name for their request, if they have one.
 fn with_request(
     shown: &Shown,
-    row: &Row,
-    request: RequestId,
+    words: RowWords,
     append_name: fn(Phrase, &Shown, RequestId) -> Phrase,
 ) -> Option<Phrase> {
-    let (before, after) = row.what.rsplit_once(&request.to_string())?;
-    Some(append_name(Phrase::new(before), shown, request).words(after))
+    Some(append_name(Phrase::new(&words.start), shown, words.request?).words(&words.end))
 }
 
 fn result(shown: &Shown, request: RequestId, ended: &Ended) -> Option<Phrase> {

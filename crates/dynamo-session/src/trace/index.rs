@@ -18,7 +18,6 @@ use dynamo_sim::{Command, Moment, Run, Time, TraceEvent};
 use itertools::Itertools;
 
 use dynamo_sim::trace::loads::{FIRST_WORKLOAD_KEY, Loads};
-pub(crate) use keys::request_of;
 use keys::{Reader, operation_key};
 
 /// The key in focus, or else the one that the form and a workload start with.

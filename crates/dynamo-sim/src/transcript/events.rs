@@ -5,7 +5,7 @@ use dynamo_core::{Endpoint, NodeId, Operation, Outcome};
 
 use super::arrivals::Arrival;
 use super::dot_names::DotNames;
-use super::facts::{fact_words, place, section};
+use super::facts::{fact_words, place, retry_words, section};
 use super::reasons::{bad_context, ended, refused};
 use super::unfinished::Remark;
 use crate::english;
@@ -95,7 +95,7 @@ impl RowWriter<'_> {
             ),
             TraceEvent::OperationRetried { request, attempt, .. } => (
                 request.client.to_string(),
-                format!("retries {request}, attempt {attempt}"),
+                retry_words(*request, attempt).to_string(),
                 String::new(),
             ),
             TraceEvent::MessageSent { name, message, due } => {
@@ -121,12 +121,14 @@ impl RowWriter<'_> {
             }
             TraceEvent::ClientNoted { client, fact } => (
                 format!("{client:<2}  !"),
-                fact_words(self.names, (*client).into(), fact),
+                fact_words(self.names, (*client).into(), fact).to_string(),
                 section(fact),
             ),
-            TraceEvent::Noted { node, fact } => {
-                (self.mark(*node, '!'), fact_words(self.names, (*node).into(), fact), section(fact))
-            }
+            TraceEvent::Noted { node, fact } => (
+                self.mark(*node, '!'),
+                fact_words(self.names, (*node).into(), fact).to_string(),
+                section(fact),
+            ),
             TraceEvent::DiskChanged { node, fault, slots } => {
                 let (what, note) = self.changed(*fault, slots);
                 (self.mark(*node, '='), what, note)

@@ -1,6 +1,6 @@
 //! What each kind of fact says in a row.
 
-use std::fmt::Display;
+use std::fmt::{self, Display};
 
 use dynamo_core::config::CoordinatorChoice;
 use dynamo_core::fact::ExchangeEnd;
@@ -11,6 +11,31 @@ use dynamo_core::{Endpoint, Fact, RequestId, Slot, Store};
 use super::dot_names::DotNames;
 use super::reasons::{bad_change, refusal};
 use crate::english;
+
+/// The words of a row. Its request stays a value, because the page's log has other names for it.
+pub struct RowWords {
+    /// The words before the request, or all of them.
+    pub start: String,
+    /// The request that they name, if any.
+    pub request: Option<RequestId>,
+    /// The words after it.
+    pub end: String,
+}
+
+impl RowWords {
+    fn around(start: &str, request: RequestId, end: &str) -> Self {
+        RowWords { start: start.into(), request: Some(request), end: end.into() }
+    }
+}
+
+impl Display for RowWords {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self.request {
+            Some(request) => write!(f, "{}{request}{}", self.start, self.end),
+            None => f.write_str(&self.start),
+        }
+    }
+}
 
 /// A slot: its key, and for whom if it is a hint.
 pub(super) fn place(names: &DotNames, slot: &Slot) -> String {
@@ -29,38 +54,64 @@ pub(super) fn section(fact: &Fact) -> String {
 }
 
 /// A fact in words. `by` is the node or client that notes it.
-pub(super) fn fact_words(names: &DotNames, by: Endpoint, fact: &Fact) -> String {
+pub fn fact_words(names: &DotNames, by: Endpoint, fact: &Fact) -> RowWords {
     let name = |it: &dyn Display| names.nodes(it);
     let list = |replicas: &[Replica]| {
         let all: Vec<String> = replicas.iter().map(ToString::to_string).collect();
         name(&all.join(" "))
     };
-    let request = |request: &RequestId| request.to_string();
-    match fact {
+    let text = match fact {
         Fact::Coordinates { request, replicas, needed, strictness, .. } => {
-            format!("coordinates {request}: {}, {needed} needed, {strictness}", list(replicas))
+            return RowWords::around(
+                "coordinates ",
+                *request,
+                &format!(": {}, {needed} needed, {strictness}", list(replicas)),
+            );
         }
         Fact::Forwarded { request, to } => {
-            format!("is not a replica, forwards {request} to {}", name(to))
+            return RowWords::around(
+                "is not a replica, forwards ",
+                *request,
+                &format!(" to {}", name(to)),
+            );
         }
-        Fact::DuplicateIgnored { request } => format!("ignores a duplicate of {request}"),
-        Fact::RequestRejected { request, why } => format!("rejects {request}: {}", refusal(why)),
-        Fact::QuorumMet { request, answers } => format!("quorum met for {request}: {answers}"),
+        Fact::DuplicateIgnored { request } => {
+            return RowWords::around("ignores a duplicate of ", *request, "");
+        }
+        Fact::RequestRejected { request, why } => {
+            return RowWords::around("rejects ", *request, &format!(": {}", refusal(why)));
+        }
+        Fact::QuorumMet { request, answers } => {
+            return RowWords::around("quorum met for ", *request, &format!(": {answers}"));
+        }
         Fact::QuorumMissed { request, answers, needed } => {
-            format!("quorum missed for {request}: {answers} of {needed}")
+            return RowWords::around(
+                "quorum missed for ",
+                *request,
+                &format!(": {answers} of {needed}"),
+            );
         }
         Fact::LateResponse { request, from } if by == (*from).into() => {
-            format!("late response from its own disk to {request}")
+            return RowWords::around("late response from its own disk to ", *request, "");
         }
         Fact::LateResponse { request, from } => {
-            format!("late response from {} to {request}", name(from))
+            return RowWords::around(
+                &format!("late response from {} to ", name(from)),
+                *request,
+                "",
+            );
         }
         Fact::WriteMissed { request, primary, .. } => {
-            format!("ends {request} without an ack from {}", name(primary))
+            return RowWords::around(
+                "ends ",
+                *request,
+                &format!(" without an ack from {}", name(primary)),
+            );
         }
         Fact::Suspected { node, because } => {
+            let start = format!("suspects {}: timeout on ", name(node));
             let because = match because {
-                Subject::Request(it) => request(it),
+                Subject::Request(request) => return RowWords::around(&start, *request, ""),
                 Subject::Poll(_) => "a poll".to_string(),
                 Subject::Task(task) => match task.kind {
                     TaskKind::Heartbeat(_) => "heartbeats".to_string(),
@@ -70,14 +121,22 @@ pub(super) fn fact_words(names: &DotNames, by: Endpoint, fact: &Fact) -> String 
                     _ => "a hinted handoff".to_string(),
                 },
             };
-            format!("suspects {}: timeout on {because}", name(node))
+            start + &because
         }
         Fact::SuspicionCleared { node } => format!("no longer suspects {}", name(node)),
         Fact::FallbackChosen { request, fallback, missing } if by == (*fallback).into() => {
-            format!("acts as the fallback for {} in {request}", name(missing))
+            return RowWords::around(
+                &format!("acts as the fallback for {} in ", name(missing)),
+                *request,
+                "",
+            );
         }
         Fact::FallbackChosen { request, fallback, missing } => {
-            format!("{} is the fallback for {} in {request}", name(fallback), name(missing))
+            return RowWords::around(
+                &format!("{} is the fallback for {} in ", name(fallback), name(missing)),
+                *request,
+                "",
+            );
         }
         Fact::HintKept { owner, key } => stores_hint(key, name(owner)),
         Fact::HintSent { owner, key } => format!("hands off {key} to {}", name(owner)),
@@ -88,21 +147,37 @@ pub(super) fn fact_words(names: &DotNames, by: Endpoint, fact: &Fact) -> String 
         Fact::HintUpdated { owner, key } => {
             format!("keeps the hint for {}: {key} was updated", name(owner))
         }
-        Fact::Conflict { request, siblings } => format!("{request} finds {siblings} siblings"),
+        Fact::Conflict { request, siblings } => {
+            return RowWords::around("", *request, &format!(" finds {siblings} siblings"));
+        }
         Fact::ReadRepair { request, key, node } if by == (*node).into() => {
-            format!("local read repair of {key} after {request}")
+            return RowWords::around(&format!("local read repair of {key} after "), *request, "");
         }
         Fact::ReadRepair { request, key, node } => {
-            format!("read repair of {key} on {} after {request}", name(node))
+            return RowWords::around(
+                &format!("read repair of {key} on {} after ", name(node)),
+                *request,
+                "",
+            );
         }
         Fact::DurableWriteRequested { request, node } => {
-            format!("asks {} to store {request} durably", name(node))
+            return RowWords::around(
+                &format!("asks {} to store ", name(node)),
+                *request,
+                " durably",
+            );
         }
         Fact::BufferFlushed { entries } => format!("flushes its write buffer: {entries}"),
         Fact::ClockTruncated { request, node, counter } => {
-            format!("drops {}:{counter} from the clock of {request}", name(node))
+            return RowWords::around(
+                &format!("drops {}:{counter} from the clock of ", name(node)),
+                *request,
+                "",
+            );
         }
-        Fact::WriteDiscarded { request } => format!("discards {request}: last write wins"),
+        Fact::WriteDiscarded { request } => {
+            return RowWords::around("discards ", *request, ": last write wins");
+        }
         Fact::TombstoneRetained { key, node } if by == (*node).into() => {
             format!("keeps the tombstone of {key}: local check failed")
         }
@@ -154,10 +229,18 @@ pub(super) fn fact_words(names: &DotNames, by: Endpoint, fact: &Fact) -> String 
             format!("{} is corrupted, treated as missing", place(names, slot))
         }
         Fact::CoordinatorChosen { request, to, choice: CoordinatorChoice::Fastest } => {
-            format!("forwards {request} to {}, fastest in the last read", name(to))
+            return RowWords::around(
+                "forwards ",
+                *request,
+                &format!(" to {}, fastest in the last read", name(to)),
+            );
         }
         Fact::CoordinatorChosen { request, to, .. } => {
-            format!("forwards {request} to {}, first in the preference list", name(to))
+            return RowWords::around(
+                "forwards ",
+                *request,
+                &format!(" to {}, first in the preference list", name(to)),
+            );
         }
         Fact::PhiCrossed { node, phi, mean } => {
             let tenths = phi / 100;
@@ -168,16 +251,28 @@ pub(super) fn fact_words(names: &DotNames, by: Endpoint, fact: &Fact) -> String 
                 tenths = tenths % 10
             )
         }
-        Fact::ResponseResent { request } => format!("resends the response to {request}"),
-        Fact::ClientRouted { request, to } => format!("routes {request} directly to {}", name(to)),
+        Fact::ResponseResent { request } => {
+            return RowWords::around("resends the response to ", *request, "");
+        }
+        Fact::ClientRouted { request, to } => {
+            return RowWords::around("routes ", *request, &format!(" directly to {}", name(to)));
+        }
         Fact::RingReceived { from, epoch } => {
             format!("fetches the ring from {}, epoch {epoch}", name(from))
         }
         Fact::NotFound { request, places } => {
-            format!("not found for {request}, empty replicas: {places}")
+            return RowWords::around(
+                "not found for ",
+                *request,
+                &format!(", empty replicas: {places}"),
+            );
         }
         Fact::QuorumUnreachable { request, answers, needed } => {
-            format!("quorum impossible for {request}: {answers} of {needed}")
+            return RowWords::around(
+                "quorum impossible for ",
+                *request,
+                &format!(": {answers} of {needed}"),
+            );
         }
         Fact::TreesBuilt { keys } => {
             format!("builds Merkle trees: {}", english::counted(*keys, "key"))
@@ -203,7 +298,13 @@ pub(super) fn fact_words(names: &DotNames, by: Endpoint, fact: &Fact) -> String 
                 }
             }
         }
-    }
+    };
+    RowWords { start: text, request: None, end: String::new() }
+}
+
+/// What a client does when it gets no response.
+pub fn retry_words(request: RequestId, attempt: impl Display) -> RowWords {
+    RowWords::around("retries ", request, &format!(", attempt {attempt}"))
 }
 
 /// What a fallback does with a write.

@@ -81,7 +81,7 @@ impl Reader<'_> {
 }
 
 /// The request that a protocol event is about.
-pub(crate) fn request_of(fact: &Fact) -> Option<RequestId> {
+fn request_of(fact: &Fact) -> Option<RequestId> {
     match fact {
         Fact::Forwarded { request, .. }
         | Fact::DuplicateIgnored { request }
