@@ -6,7 +6,8 @@ use dynamo_analysis::account::{Account, Failure};
 use dynamo_check::diagnosis::{Cause, Conflict};
 use dynamo_core::ring::Replica;
 use dynamo_core::{NodeId, RequestId};
-use dynamo_sim::trace::{Trace, timeouts};
+use dynamo_sim::trace::Trace;
+use dynamo_sim::trace::timeouts::Advice;
 use dynamo_sim::{View, english};
 
 use crate::claims::Words;
@@ -260,9 +261,8 @@ impl Wording<'_> {
             }
             Cause::Failed { request, failure } => return self.failure(*request, failure),
             Cause::OutOfTime { began } => {
-                // The simulator words this advice, and ends it with a full stop.
-                let warnings = timeouts::request_warnings(&self.view.settings, self.trace, *began);
-                return warnings.iter().map(|text| text.trim_end_matches('.').into()).collect();
+                let advice = Advice::of_request(&self.view.settings, self.trace, *began);
+                return Vec::from_iter(advice.map(|advice| advice.text(None)));
             }
         };
         vec![sentence]

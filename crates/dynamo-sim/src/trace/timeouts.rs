@@ -67,11 +67,16 @@ impl Advice {
 
     /// The warning, with the `confirmed` timeouts or else the estimate.
     pub fn sentence(&self, confirmed: Option<&str>) -> String {
+        self.text(confirmed) + "."
+    }
+
+    /// The same without its last full stop.
+    pub fn text(&self, confirmed: Option<&str>) -> String {
         let mut estimate = String::new();
         for (name, value) in &self.estimate {
             estimate += &format!(" {name}={value}");
         }
-        format!("{} Try {}.", self.symptoms, confirmed.unwrap_or(estimate.trim_start()))
+        format!("{} Try {}", self.symptoms, confirmed.unwrap_or(estimate.trim_start()))
     }
 }
 

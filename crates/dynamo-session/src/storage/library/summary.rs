@@ -39,13 +39,15 @@ fn empty_title(script: &Script) -> String {
     if changed.is_empty() { EMPTY.into() } else { format!("{EMPTY} with {}", changed.join(" ")) }
 }
 
+/// A count with its noun in the singular and the plural.
+type Count = (usize, &'static str, &'static str);
+
 /// The counts that are not 0, as in "Lesson · 5 steps, 1 exercise".
-fn details(kind: &str, counts: &[(usize, &str)]) -> String {
+fn details(kind: &str, counts: &[Count]) -> String {
     let mut text = kind.to_string();
-    for (index, (count, noun)) in counts.iter().filter(|it| it.0 > 0).enumerate() {
-        let ending = if noun.ends_with("ch") { "es" } else { "s" };
+    for (index, (count, one, several)) in counts.iter().filter(|it| it.0 > 0).enumerate() {
         text += if index == 0 { " · " } else { ", " };
-        text += &english::counted_as(*count, noun, &format!("{noun}{ending}"));
+        text += &english::counted_as(*count, one, several);
     }
     text
 }
@@ -87,11 +89,11 @@ impl Entry {
         let questions = graded::read(document.tree.trunk()).len();
         let branches = document.tree.branches().len();
         let counts = [
-            (steps.len(), "step"),
-            (predictions, "prediction"),
-            (exercises, "exercise"),
-            (questions, "graded question"),
-            (branches, "branch"),
+            (steps.len(), "step", "steps"),
+            (predictions, "prediction", "predictions"),
+            (exercises, "exercise", "exercises"),
+            (questions, "graded question", "graded questions"),
+            (branches, "branch", "branches"),
         ];
         let kind = if predictions + exercises + questions > 0 { "Lesson" } else { "Run" };
         Entry { details: details(kind, &counts), ..entry }
@@ -106,7 +108,10 @@ impl Entry {
                 let activity = Some(Activity::of(&saved)).filter(|it| *it != Activity::Opened);
                 let (lines, branches) = (saved.script().lines, saved.tree.branches().len());
                 let kind = if text.contains(" part=") { "Lesson" } else { "Run" };
-                let details = details(kind, &[(lines.len(), "command"), (branches, "branch")]);
+                let details = details(
+                    kind,
+                    &[(lines.len(), "command", "commands"), (branches, "branch", "branches")],
+                );
                 let mut labels =
                     lines.iter().map(|it| it.command.to_string().chars().take(30).collect());
                 let entry = Entry::of_run(*saved, &activity.unwrap_or(Activity::Own), &mut labels);
@@ -136,8 +141,10 @@ impl Entry {
 
     fn of_lesson(text: &str, lesson: &Lesson) -> Entry {
         let exercises = lesson.steps.iter().filter(|it| matches!(it.act, Act::Goal(_))).count();
-        let details =
-            details("Lesson in Markdown", &[(lesson.steps.len(), "step"), (exercises, "exercise")]);
+        let details = details(
+            "Lesson in Markdown",
+            &[(lesson.steps.len(), "step", "steps"), (exercises, "exercise", "exercises")],
+        );
         Entry { title: lesson.title.clone(), details, ..Entry::unreadable(text) }
     }
 
