@@ -38,7 +38,7 @@ pub use names::Names;
 pub use requests::request_sentence;
 pub use settings::sloppy_with_primaries;
 
-pub use ends::{setback, setback_predicate};
+pub use ends::{is_timeout, setback, setback_predicate};
 pub use messages::label;
 pub use text::{length, listed, shortened};
 

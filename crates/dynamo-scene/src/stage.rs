@@ -43,6 +43,7 @@ use dynamo_analysis::quorums::Quorums;
 use dynamo_analysis::requests::trail::Trail;
 use dynamo_analysis::wait::TimerWait;
 use dynamo_core::{Key, NodeId, RequestId};
+use dynamo_explain::phrases::flags::ClientFlag;
 use dynamo_sim::View;
 
 use crate::layout::Size;
@@ -121,7 +122,7 @@ pub struct Drawing<'a> {
     /// The puts of the focused key in the order in which the run stores them, later ones included.
     pub puts: &'a [RequestId],
     /// A short label for each client whose last request had a wrong result.
-    pub flags: &'a [(RequestId, String)],
+    pub flags: &'a [ClientFlag],
     /// The writes that last write wins has discarded.
     pub discards: &'a [dynamo_check::audit::Discard],
     /// What All keys or Gossip is drawn from, if the size is for that mode.

@@ -53,10 +53,15 @@ pub(crate) fn is_unconfirmed(ended: &Ended) -> bool {
 pub fn setback(ended: &Ended) -> Option<&'static str> {
     match ended {
         Ended::Stored | Ended::Found { .. } => None,
+        _ if is_timeout(ended) => Some("timed out"),
         _ if is_unconfirmed(ended) => Some("not confirmed"),
-        Ended::Unknown(_) | Ended::Failed(Refusal::NoAnswer) => Some("timed out"),
-        Ended::Failed(_) => Some("failed"),
+        Ended::Unknown(_) | Ended::Failed(_) => Some("failed"),
     }
+}
+
+/// Whether that setback is a timeout.
+pub fn is_timeout(ended: &Ended) -> bool {
+    matches!(ended, Ended::Unknown(_) | Ended::Failed(Refusal::NoAnswer)) && !is_unconfirmed(ended)
 }
 
 /// The same as the predicate of a sentence about the request.

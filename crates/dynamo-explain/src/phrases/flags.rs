@@ -1,6 +1,7 @@
 //! The names of anomalies, as the result card, the ring and the time bar show them.
 
 use dynamo_check::audit::Anomaly;
+use dynamo_core::RequestId;
 
 /// The name of an anomaly.
 pub fn anomaly_title(anomaly: Anomaly) -> &'static str {
@@ -28,6 +29,29 @@ pub fn anomaly_label(anomaly: Anomaly, version: &str) -> String {
         _ => format!("stale: missed {version}"),
     };
     if label.chars().count() <= LABEL { label } else { missed_label(version) }
+}
+
+/// What a client's card says about a wrong result.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ClientFlag {
+    /// The request with that result.
+    pub request: RequestId,
+    /// Such as "stale: missed B".
+    pub label: String,
+    /// For a narrow card: "missed B".
+    pub short_label: String,
+}
+
+impl ClientFlag {
+    /// `version` names what was missed, lost or resurrected.
+    pub fn new(request: RequestId, anomaly: Anomaly, version: &str) -> Self {
+        let label = anomaly_label(anomaly, version);
+        let short_label = match anomaly {
+            Anomaly::LostWrite | Anomaly::Resurrected(_) | Anomaly::WentBack => label.clone(),
+            _ => missed_label(version),
+        };
+        ClientFlag { request, label, short_label }
+    }
 }
 
 /// The label of a request in the message diagram, which has less room.

@@ -7,11 +7,11 @@
 
 use std::f64::consts::TAU;
 
+use dynamo_analysis::condition::members::Standing;
 use dynamo_analysis::network;
 use dynamo_analysis::overview::Mode;
 use dynamo_core::ring::Position;
 use dynamo_core::{NodeId, Ring, Strategy};
-use dynamo_explain::phrases::members::standing;
 use dynamo_sim::View;
 
 use super::area::Area;
@@ -148,7 +148,7 @@ fn ranked(view: &View, key: Position, form: Form) -> (Vec<NodeId>, usize) {
     };
     let mut ranked = Vec::new();
     for node in candidates {
-        let is_gone = standing(view, node) == Some("has left") || !view.nodes.contains_key(&node);
+        let is_gone = Standing::of(view, node) == Standing::Left || !view.nodes.contains_key(&node);
         if !is_gone && !ranked.contains(&node) {
             ranked.push(node);
         }

@@ -134,10 +134,11 @@ impl<'a> Painter<'a> {
             Access::Put { value: Some(it), .. } => ("put", Some(it.as_str())),
         };
         let is_get = matches!(started.access, Access::Get { .. });
+        let mut version = name(started.request);
         let other_key =
             (!letters.is_about(&started.key)).then(|| shortened(started.key.as_str(), 10));
         let mut what =
-            other_key.or(name(started.request)).map_or(verb.into(), |it| format!("{verb} {it}"));
+            other_key.or(version.clone()).map_or(verb.into(), |it| format!("{verb} {it}"));
         let (mut class, mut found, mut result) = ("", String::new(), String::new());
         if let Some(TraceEvent::OperationEnded { ended, .. }) = self.record(last) {
             let setback = dynamo_explain::phrases::setback(ended).unwrap_or_default();
@@ -150,27 +151,28 @@ impl<'a> Painter<'a> {
             if let Ended::Found { siblings } = ended {
                 let all: Vec<String> = siblings.iter().filter_map(|it| name(it.request)).collect();
                 found = match (siblings.len(), all.len()) {
-                    (0, _) => " → not found".into(),
-                    (count @ 4.., _) => format!(" → {count} siblings"),
+                    (0, _) => " not found".into(),
+                    (count @ 4.., _) => format!(" {count} siblings"),
                     (_, 0) => String::new(),
-                    _ => format!(" → {}", all.join(", ")),
+                    _ => format!(" {}", all.join(", ")),
                 };
+                version = all.first().cloned();
                 value = siblings
                     .first()
                     .filter(|_| siblings.len() == 1)
                     .map(|it| it.text().unwrap_or("deleted"));
             }
         }
+        let arrow = if found.is_empty() { "" } else { " →" };
         let (from, to, lane) = (frame.place(index), frame.place(last), frame.lane(it.ends[0])?);
         let span = frame.band(from - 12.0, to + 12.0, lane, 24.0);
         let room = if frame.is_across {
-            span.width - label_width(&format!("{what}{found}{result}"))
+            span.width - label_width(&format!("{what}{arrow}{found}{result}"))
         } else {
             100.0
         };
         let name = what.clone();
-        let version = (if is_get { &found } else { &what }).rsplit(' ').next().unwrap_or_default();
-        value.take_if(|value| is_own_label(version, value));
+        value.take_if(|value| version.is_some_and(|version| is_own_label(&version, value)));
         if let Some(value) = value.filter(|_| room > 36.0 && (frame.is_across || !is_get)) {
             let others =
                 context.view.map(|it| excerpt::values(it, &started.key)).unwrap_or_default();
@@ -182,17 +184,20 @@ impl<'a> Painter<'a> {
         let ends = [from, to].map(|it| frame.point(it, lane));
         let first = self.canvas.items.len();
         if frame.is_across {
-            let text = what + &found + &result;
+            let text = what + arrow + &found + &result;
             self.plate(&class, span.at_least((label_width(&text), 0.0)), 12.0, &text);
         } else {
             self.canvas.add(&format!("plate {class}"), frame.band(from, to, lane, 8.0).shape(2.0));
             self.pill(&class, ends[0], &[&what, &name]);
             if !result.is_empty() {
                 // What went wrong matters most, then what was found, and then the time.
-                let brief = if is_right && !found.is_empty() { &found } else { &result };
-                let least =
-                    if is_right && !is_get { "✓" } else { brief.trim_start_matches(" →") };
-                self.pill(&class, ends[1], &[&format!("{found}{result}"), brief, least]);
+                let answer = format!("{arrow}{found}");
+                let (brief, least) = match is_right {
+                    true if !found.is_empty() => (&answer, found.as_str()),
+                    true if !is_get => (&result, "✓"),
+                    _ => (&result, result.as_str()),
+                };
+                self.pill(&class, ends[1], &[&format!("{answer}{result}"), brief, least]);
             }
         }
         for item in &mut self.canvas.items[first..] {

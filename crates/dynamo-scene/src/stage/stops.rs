@@ -1,6 +1,7 @@
 //! The areas that take clicks and keyboard focus, and what a screen reader says of each.
 
 use dynamo_analysis::condition::copies;
+use dynamo_analysis::condition::members::Standing;
 use dynamo_analysis::network;
 use dynamo_analysis::overview::Overview;
 use dynamo_analysis::pick::Pick;
@@ -118,7 +119,7 @@ fn state(scene: &Scene<'_>, board: &Board, node: NodeId, view: &NodeView) -> Str
     let standing = members::standing(scene.view, node);
     if !view.is_up() {
         parts.push("down".into());
-    } else if standing != Some("has left") {
+    } else if Standing::of(scene.view, node) != Standing::Left {
         parts.push("up".into());
     }
     parts.extend(standing.map(String::from));
@@ -188,7 +189,7 @@ fn client(scene: &Scene<'_>, client: ClientId) -> String {
     let mut title = match scene.view.requests.last_of(client) {
         None => format!("{client}: a client"),
         Some((id, request)) => {
-            let flag = scene.flag(id).map(|it| format!(" ({it})")).unwrap_or_default();
+            let flag = scene.flag(id).map(|it| format!(" ({})", it.label)).unwrap_or_default();
             format!(
                 "{client}: a client. {}",
                 phrases::request_sentence(request, Names::of(scene.view)) + &flag

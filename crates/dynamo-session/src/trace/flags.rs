@@ -1,9 +1,8 @@
 //! The labels of flags, which name versions by their place in the whole run.
 
 use dynamo_check::audit::{Anomaly, Flag};
-use dynamo_core::RequestId;
 use dynamo_explain::phrases::Names;
-use dynamo_explain::phrases::flags::{anomaly_label, brief_anomaly_label};
+use dynamo_explain::phrases::flags::{ClientFlag, anomaly_label, brief_anomaly_label};
 use dynamo_sim::View;
 
 use crate::trace::shared::SharedRun;
@@ -27,8 +26,12 @@ pub fn brief_label(run: &SharedRun, flag: &Flag) -> String {
 }
 
 /// The labels for the clients whose last request is flagged in a view of this many records.
-pub(crate) fn of_clients(run: &SharedRun, view: &View, events: usize) -> Vec<(RequestId, String)> {
+pub(crate) fn of_clients(run: &SharedRun, view: &View, events: usize) -> Vec<ClientFlag> {
     let audit = run.audit();
     let last = view.clients.keys().filter_map(|client| view.requests.last_of(*client));
-    last.filter_map(|(id, _)| Some((id, label(run, audit.flag(id, events)?)))).collect()
+    let flagged = last.filter_map(|(id, _)| {
+        let flag = audit.flag(id, events)?;
+        Some(ClientFlag::new(id, flag.anomaly, &subject(run, flag)))
+    });
+    flagged.collect()
 }

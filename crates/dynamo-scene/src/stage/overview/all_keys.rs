@@ -1,6 +1,7 @@
 //! What All keys draws besides its spokes: the load on each tile, the moves of a membership change,
 //! the writes in flight, and a legend.
 
+use dynamo_analysis::condition::members::Standing;
 use dynamo_analysis::overview::inventory::State;
 use dynamo_analysis::overview::rebalance::Rebalance;
 use dynamo_analysis::overview::shares::{Shares, has_hashed_tokens};
@@ -81,7 +82,7 @@ pub(in crate::stage) fn content(
         _ if let Some(owned) = &owned => Note::new("share", Style::Load, owned.clone()),
         _ => Note::new("keys", Style::Load, keys.clone()).or(load.keys.to_string()),
     });
-    if outage.is_none() && state.is_up() && standing != Some("has left") {
+    if outage.is_none() && state.is_up() && Standing::of(scene.view, node) != Standing::Left {
         tile.tint = Some(node_class(node));
         tile.class += &format!(" {}{}", node_class(node), if gain > 0 { " gains" } else { "" });
     }

@@ -1,6 +1,7 @@
 //! What Gossip draws: who told whom of a membership change, or what each node believes about one
 //! of them and why (4.8).
 
+use dynamo_analysis::condition::members::Standing;
 use dynamo_analysis::overview::{Belief, GossipHop, Reason, Rumour, Telling};
 use dynamo_core::{Endpoint, Message, NodeId};
 use dynamo_explain::phrases::length;
@@ -38,7 +39,8 @@ pub(in crate::stage) fn content(
         _ if !rumour.includes(node)
             && let Some(standing) = standing(scene.view, node) =>
         {
-            (" unaware", note(standing).or(standing.trim_start_matches("has ")).or("–"))
+            let has_left = Standing::of(scene.view, node) == Standing::Left;
+            (" unaware", note(standing).or(if has_left { "left" } else { standing }).or("–"))
         }
         Rumour::Change(_, tellings, _) => match tellings.iter().find(|it| it.node == node) {
             Some(Telling { from: None, .. }) => (" knows", note("started it").or("first")),

@@ -16,6 +16,7 @@ use dynamo_core::id::{Subject, TaskKind};
 use dynamo_core::message::{GetOutcome, MessageName};
 use dynamo_core::{Duration, Key, Message, NodeId, RequestId, Shared, Value, Versions};
 use dynamo_explain::excerpt;
+use dynamo_explain::phrases::flags::ClientFlag;
 use dynamo_explain::phrases::messages::message_title;
 use dynamo_explain::phrases::{Names, listed};
 use dynamo_sim::trace::Access;
@@ -45,7 +46,7 @@ pub(in crate::stage) struct Scene<'a> {
     /// In what that view is wrong.
     pub differences: Vec<Difference>,
     /// What was wrong with the results of requests.
-    pub flags: &'a [(RequestId, String)],
+    pub flags: &'a [ClientFlag],
     /// The writes that last write wins has discarded.
     pub discards: &'a [Discard],
     /// The puts of the focused key in the order in which the run stores them, later ones included.
@@ -272,8 +273,8 @@ impl<'a> Scene<'a> {
     }
 
     /// What was wrong with the result of a request.
-    pub(crate) fn flag(&self, request: RequestId) -> Option<&'a str> {
-        self.flags.iter().find(|(it, _)| *it == request).map(|(_, text)| text.as_str())
+    pub(crate) fn flag(&self, request: RequestId) -> Option<&'a ClientFlag> {
+        self.flags.iter().find(|flag| flag.request == request)
     }
 
     pub(crate) fn is_picked(&self, pick: &Pick) -> bool {

@@ -51,10 +51,10 @@ pub(in crate::stage) fn content(scene: &Scene<'_>, trail: &Trail, client: Client
     }
     if let Some(flag) = flag {
         tone = "flagged";
-        let short = flag.rsplit(": ").next().unwrap_or(flag);
+        let short = flag.short_label.as_str();
         tile.notes.insert(
             0,
-            Note::new("flag", Style::Warning, format!("⚠ {flag}"))
+            Note::new("flag", Style::Warning, format!("⚠ {}", flag.label))
                 .or(format!("⚠ {short}"))
                 .or(short),
         );
@@ -99,9 +99,9 @@ fn describe(scene: &Scene<'_>, request: &RequestView, is_flagged: bool, tile: &m
     };
     let action = |style, text: &str| Note::new("action", style, text);
     let term = setback(request);
-    let without_success = |style, sign: &str| match term {
+    let without_success = |style, sign: &str| match ended {
         // A phone has room for the noun.
-        "timed out" => action(style, term).or("timeout").or(sign),
+        Some(ended) if phrases::is_timeout(ended) => action(style, term).or("timeout").or(sign),
         _ => action(style, term).or(sign),
     };
     tile.roles.push(match ended.map(phrases::tone) {
