@@ -11,5 +11,5 @@ mod quorum;
 mod set;
 
 pub use answer::{Part, ResponseKind};
-pub use problem::{Figure, PracticeProblem};
+pub use problem::{Figure, PracticeProblem, Solution};
 pub use set::{MAX_PER_KIND, PracticeSet, ProblemKind};

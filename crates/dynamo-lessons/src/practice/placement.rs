@@ -8,7 +8,7 @@ use dynamo_sim::{Script, TraceEvent, View};
 use super::answer::{Part, ResponseKind};
 use super::draw::Draw;
 use super::problem::{
-    Figure, PracticeProblem, key, list, millis, nodes, run, strings, table, view_at,
+    Figure, PracticeProblem, Solution, key, list, millis, nodes, run, strings, table, view_at,
 };
 use crate::Tab;
 
@@ -23,7 +23,7 @@ fn figure(draw: &mut Draw, count: usize, keys: &[&str], marked: &'static str) ->
         nodes(count).chain(nodes(count)).zip(&mut positions).map(|(node, at)| (at, node)).collect();
     tokens.sort_unstable();
     let keys = positions.zip(strings(keys)).collect();
-    Figure { tokens, keys, marked: (NodeId(count as u16), marked) }
+    Figure { tokens, keys, marked: (NodeId(count as u16), marked), solution: None }
 }
 
 impl Figure {
@@ -92,6 +92,8 @@ pub(super) fn preference_list(draw: &mut Draw) -> PracticeProblem {
     let run = run(&setup, &lines, 200);
     let stored = holders(&view_at(&run, millis(200)), &cart);
     let fallback = stored.iter().find(|it| !primaries.contains(it));
+    figure.solution =
+        Some(Solution::Walk { primaries: primaries.to_vec(), fallback: fallback.copied() });
     let last = fallback.unwrap_or(&primaries[n - 1]);
     let length = walk.iter().position(|it| it.1 == *last).map_or(0, |it| it + 1);
     let (at, all) = (figure.keys[0].0, strings(nodes(count)));
@@ -141,7 +143,7 @@ pub(super) fn membership(draw: &mut Draw) -> PracticeProblem {
     let verb = if is_join { "joins" } else { "leaves" };
     // The keys that move are drawn first, as bits, so that all combinations are equally likely.
     let moving = draw.between(1, 31);
-    let figure = loop {
+    let mut figure = loop {
         let mut figure = figure(draw, 5, &["k1", "k2", "k3", "k4", "k5"], verb);
         if !is_join {
             figure.marked.0 = NodeId(draw.between(1, 5) as u16);
@@ -166,24 +168,24 @@ pub(super) fn membership(draw: &mut Draw) -> PracticeProblem {
     let end = last.map_or(run.known_until(), |it| it.moment.time + Duration::millis(50));
     let (before, after) = (view_at(&run, millis(390)), view_at(&run, end));
 
-    let others = figure.nodes().filter(|it| *it != node);
-    let options = [vec![STAYS.to_string()], strings(others)].concat();
+    let others: Vec<NodeId> = figure.nodes().filter(|it| *it != node).collect();
+    let options = [vec![STAYS.to_string()], strings(&others)].concat();
     let (mut parts, mut rows) = (Vec::new(), Vec::new());
+    let mut answers = Vec::new();
     for (_, name) in &figure.keys {
         let [old, new] = [&before, &after].map(|view| holders(view, &key(name)));
-        let other = options.iter().find(|option| {
-            let [was, is] = [&old, &new].map(|it| strings(it).contains(option));
-            was != is
-        });
+        let other = others.iter().copied().find(|it| old.contains(it) != new.contains(it));
+        answers.push(other);
         let label = format!("{name} moves {}", if is_join { "from" } else { "to" });
         parts.push(Part::new(
             &label,
             ResponseKind::One,
             options.clone(),
-            other.map_or(STAYS, |it| it),
+            &other.map_or(STAYS.into(), |it| it.to_string()),
         ));
         rows.push(format!("{name} | {} | {}", list(old), list(new)));
     }
+    figure.solution = Some(Solution::Moves { is_join, others: answers });
     let question = match is_join {
         true => "which node hands it over and no longer stores it",
         false => "which node receives it that did not store it before",

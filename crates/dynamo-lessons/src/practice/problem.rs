@@ -40,6 +40,27 @@ pub struct Figure {
     pub keys: Vec<(usize, String)>,
     /// The node that is down, joins or leaves, and a word for that.
     pub marked: (NodeId, &'static str),
+    /// What the figure shows once the problem is answered.
+    pub solution: Option<Solution>,
+}
+
+/// The answer to a problem about the ring.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Solution {
+    /// The nodes that a key belongs on.
+    Walk {
+        /// In the order of the preference list.
+        primaries: Vec<NodeId>,
+        /// The node that stores a hint, if one does.
+        fallback: Option<NodeId>,
+    },
+    /// What a membership change moves.
+    Moves {
+        /// Whether the marked node takes keys from others, or else gives them its own.
+        is_join: bool,
+        /// That other node for each key of the figure, if the key moves.
+        others: Vec<Option<NodeId>>,
+    },
 }
 
 impl PracticeProblem {

@@ -3,7 +3,7 @@
 use std::cell::Cell;
 
 use dynamo_core::NodeId;
-use dynamo_lessons::practice::{Figure, Part, PracticeProblem, ProblemKind};
+use dynamo_lessons::practice::{Figure, PracticeProblem, Solution};
 use dynamo_session::course::study::Study;
 use dynamo_session::session::Session;
 
@@ -70,42 +70,41 @@ fn use_replay(session: &Session) -> bool {
 }
 
 fn answered(study: &Study) -> Option<Html> {
-    let (kind, problem) = study.practice.as_ref()?.problems.get(study.step)?;
+    let (_, problem) = study.practice.as_ref()?.problems.get(study.step)?;
     let figure = problem.figure.as_ref()?;
-    let answer = match (kind, &problem.parts[..]) {
-        (ProblemKind::PreferenceList, [primaries, holders]) => {
-            walk(figure, &primaries.answer, &holders.answer)
-        }
-        (_, parts) => moves(figure, parts),
+    let answer = match figure.solution.as_ref()? {
+        Solution::Walk { primaries, fallback } => walk(figure, primaries, *fallback),
+        Solution::Moves { is_join, others } => moves(figure, *is_join, others),
     };
     let label = format!("The ring of the problem with its answer: {}", answer.lines.join("; "));
     Some(ring(figure, &answer, label))
 }
 
 /// The walk from the key to the first token of each primary and of the fallback.
-fn walk(figure: &Figure, primaries: &str, holders: &str) -> Answer {
+fn walk(figure: &Figure, primaries: &[NodeId], holder: Option<NodeId>) -> Answer {
     let start = figure.keys.first().map_or(0, |(position, _)| *position);
     let distance = |position: &usize| (position + 100 - start) % 100;
-    let first_token = |name: &str| {
-        let own = figure.tokens.iter().filter(|(_, node)| node.to_string() == name);
+    let first_token = |wanted: NodeId| {
+        let own = figure.tokens.iter().filter(|(_, node)| *node == wanted);
         own.map(|(position, _)| *position).min_by_key(distance)
     };
-    let positions: Vec<usize> = primaries.split(", ").filter_map(first_token).collect();
-    let holder = holders.split(", ").find(|name| primaries.split(", ").all(|other| other != *name));
+    let positions: Vec<usize> = primaries.iter().copied().filter_map(first_token).collect();
     let fallback = holder.and_then(first_token);
     let length = positions.iter().chain(&fallback).map(distance).max().unwrap_or(0);
-    let mut lines = vec![primaries.to_string()];
-    lines.extend(holder.map(|name| format!("hint on {name}")));
+    let names: Vec<String> = primaries.iter().map(NodeId::to_string).collect();
+    let mut lines = vec![names.join(", ")];
+    lines.extend(holder.map(|node| format!("hint on {node}")));
     Answer { positions, fallback, walk: Some((start, length)), lines }
 }
 
-/// The keys that a membership change moves. Each has a part, whose first option says that it stays.
-fn moves(figure: &Figure, parts: &[Part]) -> Answer {
+/// The keys that a membership change moves.
+fn moves(figure: &Figure, is_join: bool, others: &[Option<NodeId>]) -> Answer {
+    let direction = if is_join { "from" } else { "to" };
     let mut answer = Answer::default();
-    for ((position, _), part) in figure.keys.iter().zip(parts) {
-        if part.options.first() != Some(&part.answer) {
+    for ((position, key), other) in figure.keys.iter().zip(others) {
+        if let Some(other) = other {
             answer.positions.push(*position);
-            answer.lines.push(format!("{} {}", part.label.replace(" moves", ""), part.answer));
+            answer.lines.push(format!("{key} {direction} {other}"));
         }
     }
     answer
