@@ -12,6 +12,7 @@ mod replicas;
 use std::cell::OnceCell;
 
 use dynamo_check::audit::Audit;
+use dynamo_explain::claims::Fragment;
 use dynamo_sim::script::Line;
 use dynamo_sim::trace::{EventId, Record};
 use dynamo_sim::{Command, Moment, Run, Setup, TraceEvent};
@@ -22,13 +23,13 @@ pub(crate) use kinds::Found;
 use kinds::{KINDS, Kind, Source};
 
 /// A `result` line as a phrase, such as "c2 gets a stale read".
-pub fn describe(line: &str, setup: &Setup) -> Option<String> {
+pub fn describe(line: &str, setup: &Setup) -> Option<Fragment> {
     if line.trim() == checklist::NO_CRASH {
-        return Some("no node crashes".into());
+        return Some(Fragment::plain("no node crashes"));
     }
     if let Some(line) = line.trim().strip_prefix("not ") {
         let wanted = Wanted::parse(line.strip_prefix("result ")?, setup).ok()?;
-        return Some(format!("it never happens that {}", wanted.phrase));
+        return Some(Fragment::plain(format!("it never happens that {}", wanted.phrase)));
     }
     Some(Wanted::parse(line.trim().strip_prefix("result ")?, setup).ok()?.phrase)
 }
@@ -37,7 +38,7 @@ pub fn describe(line: &str, setup: &Setup) -> Option<String> {
 pub(crate) struct Wanted {
     kind: &'static Kind,
     fields: Vec<(&'static str, String)>,
-    phrase: String,
+    phrase: Fragment,
     /// The command of `command` and `command-like`.
     command: Option<Command>,
     /// For how many different nodes or keys it has to hold.
@@ -85,13 +86,13 @@ impl Wanted {
         let command = has_command.then(|| commands::parse(rest, setup)).transpose()?;
         let mut phrase = kind.phrase(&fields, setup);
         if let Some(command) = &command {
-            phrase.insert_str(0, &kind.command_phrase(command, setup));
+            phrase = kind.command_phrase(command, setup).and(&phrase.to_string());
         }
         if different > 1 {
-            phrase += &format!(" ({different} different {})", kind.subjects());
+            phrase = phrase.and(&format!(" ({different} different {})", kind.subjects()));
         }
         if after_then.is_some() {
-            phrase += " afterwards";
+            phrase = phrase.and(" afterwards");
         }
         Ok(Wanted { kind, fields, phrase, command, different, follows: after_then.is_some() })
     }

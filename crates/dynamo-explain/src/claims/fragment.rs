@@ -5,7 +5,7 @@ use std::fmt;
 use dynamo_sim::english;
 
 /// Some clauses, spelled as in the middle of a sentence.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Fragment {
     text: String,
     begins_with_name: bool,
@@ -13,17 +13,17 @@ pub struct Fragment {
 
 impl Fragment {
     /// One that begins with an ordinary word.
-    pub(crate) fn plain(text: impl Into<String>) -> Self {
+    pub fn plain(text: impl Into<String>) -> Self {
         Fragment { text: text.into(), begins_with_name: false }
     }
 
     /// One that begins with the name of a node, a client or a setting, which keeps its case.
-    pub(crate) fn named(text: String) -> Self {
+    pub fn named(text: String) -> Self {
         Fragment { text, begins_with_name: true }
     }
 
     /// The same with more text at its end.
-    pub(crate) fn and(mut self, rest: &str) -> Self {
+    pub fn and(mut self, rest: &str) -> Self {
         self.text += rest;
         self
     }

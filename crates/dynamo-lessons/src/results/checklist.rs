@@ -1,6 +1,7 @@
 //! The conditions that an author's clicks meet, and which of them make a fair goal.
 
 use dynamo_core::{Change, Duration};
+use dynamo_explain::claims::Fragment;
 use dynamo_sim::machine::MachineFault;
 use dynamo_sim::script::{Cut, Line, MessageFault, OperationCommand, OperationKind};
 use dynamo_sim::trace::EventId;
@@ -37,7 +38,7 @@ pub struct Clicks<'a> {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Condition {
     /// What happens, for any client and node.
-    pub phrase: String,
+    pub phrase: Fragment,
     /// How narrow it can be: labels with their `dynamo-require` lines. The default comes first.
     pub variants: Vec<(String, Vec<String>)>,
     /// Its place if the most interesting condition comes first.
@@ -74,7 +75,7 @@ impl Clicks<'_> {
         let of = |kind| all.iter().find(|it| it.kind == kind);
         if let (Some(put), None) = (of("put"), of("conflict")) {
             let variants = vec![(String::new(), vec![NO_CONFLICT.into()])];
-            let (phrase, event) = ("no write creates a sibling".into(), put.event);
+            let (phrase, event) = (Fragment::plain("no write creates a sibling"), put.event);
             all.push(Condition {
                 phrase,
                 variants,
@@ -232,7 +233,7 @@ impl Clicks<'_> {
         }
         let mut phrase = describe(&line, &script.setup)?;
         if kind.name == "complete-merge" {
-            phrase = "the merge keeps what yours kept".into();
+            phrase = Fragment::plain("the merge keeps what yours kept");
             variants.truncate(1);
         }
         let is_first = self.needs_first_command(kind, found);

@@ -165,8 +165,16 @@ mod tests {
         for setup in [Setup::default(), named] {
             let mut all = Vec::new();
             for it in generated() {
-                all.push((CommandKey::exact(&it), commands::phrase(&it, &setup), it.clone()));
-                all.push((CommandKey::general(&it), commands::general(&it, &setup), it));
+                all.push((
+                    CommandKey::exact(&it),
+                    commands::phrase(&it, &setup).to_string(),
+                    it.clone(),
+                ));
+                all.push((
+                    CommandKey::general(&it),
+                    commands::general(&it, &setup).to_string(),
+                    it,
+                ));
             }
             // One pair for each key is enough to compare with.
             let mut known: Vec<&(CommandKey, String, Command)> = Vec::new();

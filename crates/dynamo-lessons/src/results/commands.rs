@@ -2,6 +2,7 @@
 //! apply, and what undoes them. `command_key.rs` decides which ones count as the same.
 
 use dynamo_core::{Change, Endpoint, NodeId};
+use dynamo_explain::claims::Fragment;
 use dynamo_sim::machine::MachineFault;
 use dynamo_sim::script::{Cut, MessageFault, Setting};
 use dynamo_sim::{Command, Setup};
@@ -27,14 +28,14 @@ pub(crate) fn name(node: NodeId, setup: &Setup) -> String {
     named.map_or_else(|| node.to_string(), ToString::to_string)
 }
 
-pub(crate) fn phrase(command: &Command, setup: &Setup) -> String {
-    phrase_with(command, setup, name)
+pub(crate) fn phrase(command: &Command, setup: &Setup) -> Fragment {
+    phrase_with(command, setup, |node, setup| Fragment::named(name(node, setup)))
 }
 
 /// The same for any node.
-pub(crate) fn general(command: &Command, setup: &Setup) -> String {
+pub(crate) fn general(command: &Command, setup: &Setup) -> Fragment {
     let is_link = sides(command).is_some_and(|it| it.concat().len() == 2);
-    match command {
+    Fragment::plain(match command {
         Command::Cut(_) if is_link => "a link is blocked",
         Command::Cut(Cut::OneWay(..)) => "the network is partitioned in one direction",
         Command::Cut(_) => "the network is partitioned",
@@ -51,11 +52,11 @@ pub(crate) fn general(command: &Command, setup: &Setup) -> String {
         Command::Machine(_, MachineFault::Free) => "a disk is freed",
         Command::Membership { change: Change::Replace { .. }, .. } => "a node is replaced",
         Command::Message(message, fault) => {
-            return format!("a {} message is {}", message.kind.name(), participle(fault));
+            let kind = message.kind.name();
+            return Fragment::plain(format!("a {kind} message is {}", participle(fault)));
         }
-        _ => return phrase_with(command, setup, |_, _| "a node".into()),
-    }
-    .into()
+        _ => return phrase_with(command, setup, |_, _| Fragment::plain("a node")),
+    })
 }
 
 fn participle(fault: &MessageFault) -> &'static str {
@@ -67,10 +68,10 @@ fn participle(fault: &MessageFault) -> &'static str {
     }
 }
 
-fn phrase_with(command: &Command, setup: &Setup, name: fn(NodeId, &Setup) -> String) -> String {
-    let of = |node: &NodeId, predicate: &str| format!("{} {predicate}", name(*node, setup));
+fn phrase_with(command: &Command, setup: &Setup, name: fn(NodeId, &Setup) -> Fragment) -> Fragment {
+    let of = |node: &NodeId, predicate: &str| name(*node, setup).and(" ").and(predicate);
     let endpoint = |it: &Endpoint| match it {
-        Endpoint::Node(node) => name(*node, setup),
+        Endpoint::Node(node) => name(*node, setup).to_string(),
         client => client.to_string(),
     };
     match command {
@@ -78,22 +79,26 @@ fn phrase_with(command: &Command, setup: &Setup, name: fn(NodeId, &Setup) -> Str
         Command::Restart(node) => of(node, "restarts"),
         Command::Wipe(node) => of(node, "loses its disk"),
         Command::Repair(node) => of(node, "starts anti-entropy"),
-        Command::Gossip(node, peer) => of(node, "gossips with ") + &name(*peer, setup),
-        Command::Heal => "the network heals".into(),
-        Command::Workload(_) => "the traffic starts or changes".into(),
-        Command::Set(Setting::R(count)) => format!("R is set to {count}"),
-        Command::Set(Setting::W(count)) => format!("W is set to {count}"),
-        Command::Set(Setting::Mode(mode)) => format!("the quorum becomes {mode}"),
-        Command::Set(setting) => setting.to_string().replacen('=', " is set to ", 1),
+        Command::Gossip(node, peer) => of(node, &format!("gossips with {}", name(*peer, setup))),
+        Command::Heal => Fragment::plain("the network heals"),
+        Command::Workload(_) => Fragment::plain("the traffic starts or changes"),
+        Command::Set(Setting::R(count)) => Fragment::plain(format!("R is set to {count}")),
+        Command::Set(Setting::W(count)) => Fragment::plain(format!("W is set to {count}")),
+        Command::Set(Setting::Mode(mode)) => Fragment::plain(format!("the quorum becomes {mode}")),
+        Command::Set(setting) => {
+            Fragment::plain(setting.to_string().replacen('=', " is set to ", 1))
+        }
         Command::Cut(Cut::Groups(groups)) => {
             // Clients, and the order of sides and nodes, do not matter.
             let names = |group: &Vec<_>| set(side(group).iter().map(endpoint).collect()).join(", ");
             let sides = set(groups.iter().map(names).collect());
-            format!("a partition separates {}", sides.join(" from "))
+            Fragment::plain(format!("a partition separates {}", sides.join(" from ")))
         }
-        Command::Message(message, fault) => {
-            format!("a message to {} is {}", endpoint(&message.to), participle(fault))
-        }
+        Command::Message(message, fault) => Fragment::plain(format!(
+            "a message to {} is {}",
+            endpoint(&message.to),
+            participle(fault)
+        )),
         Command::Machine(node, MachineFault::Pause) => of(node, "is paused"),
         Command::Machine(node, MachineFault::Resume) => of(node, "resumes"),
         Command::Machine(node, MachineFault::Slow(0 | 1)) => of(node, "returns to normal speed"),
@@ -108,9 +113,9 @@ fn phrase_with(command: &Command, setup: &Setup, name: fn(NodeId, &Setup) -> Str
             Change::Join(it) => of(&it.node, &format!("is added with weight {}", it.weight)),
             Change::Leave(node) => of(node, "is asked to leave"),
             Change::Remove(node) => of(node, "is removed"),
-            _ => format!("the ring changes by “{change}”"),
+            _ => Fragment::plain(format!("the ring changes by “{change}”")),
         },
-        _ => format!("“{command}” is applied"),
+        _ => Fragment::plain(format!("“{command}” is applied")),
     }
 }
 

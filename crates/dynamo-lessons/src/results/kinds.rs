@@ -2,6 +2,7 @@
 
 use dynamo_check::audit::{Anomaly, Flag};
 use dynamo_core::{Change, Fact, Key, NodeId, RequestId};
+use dynamo_explain::claims::Fragment;
 use dynamo_sim::trace::{Access, Ended, EventId};
 use dynamo_sim::{Command, Setup};
 
@@ -298,14 +299,14 @@ impl Kind {
         }
     }
 
-    pub(crate) fn command_phrase(&self, command: &Command, setup: &Setup) -> String {
+    pub(crate) fn command_phrase(&self, command: &Command, setup: &Setup) -> Fragment {
         match self.source {
             Source::InEffect => commands::general(command, setup),
             _ => commands::phrase(command, setup),
         }
     }
 
-    pub(crate) fn phrase(&self, fields: &Fields, setup: &Setup) -> String {
+    pub(crate) fn phrase(&self, fields: &Fields, setup: &Setup) -> Fragment {
         let part = |part: &str| match part.split('|').collect::<Vec<_>>()[..] {
             [field, before, after, default] => match fields.iter().find(|it| it.0 == field) {
                 Some((_, value)) => format!("{before}{}{after}", shown(field, value, setup)),
@@ -313,6 +314,12 @@ impl Kind {
             },
             _ => part.into(),
         };
-        self.phrase.split(['{', '}']).map(part).collect()
+        let text: String = self.phrase.split(['{', '}']).map(part).collect();
+        let leading_field = self.fields().next().filter(|_| self.phrase.starts_with('{'));
+        if fields.iter().any(|(field, _)| Some(*field) == leading_field) {
+            Fragment::named(text)
+        } else {
+            Fragment::plain(text)
+        }
     }
 }

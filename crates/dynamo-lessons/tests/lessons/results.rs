@@ -115,7 +115,7 @@ fn each_result_is_described_and_reached_only_by_its_actions() {
         let lines = variants
             .filter(|it| !it[0].starts_with("not"))
             .chain([clicks.goal(), vec![line.clone()]]);
-        assert_eq!(describe(&line, &lesson.script.setup).as_deref(), Some(*phrase));
+        assert_eq!(describe(&line, &lesson.script.setup).expect("a phrase").to_string(), *phrase);
         // A put and a get that go well produce nothing else.
         let plain = run_with(&lesson.script, "1s c1 put basket tea via n1; 2s c1 get basket");
         assert_eq!(lesson.steps[0].goal_reached(&plain, at(20_000)), None, "{line}");
@@ -300,4 +300,19 @@ fn an_invalid_result_is_rejected_with_its_line_and_what_to_write() {
     let without = text("", "result", "").replace("from 1s", "solution at 1s crash n1");
     assert!(unsolved(&without).is_some_and(|it| it.text.contains("result stale-read")));
     assert_eq!(describe("result", &Setup::default()), None);
+}
+
+#[test]
+fn a_phrase_that_begins_with_a_name_keeps_its_case() {
+    let mut setup = Setup::default();
+    setup.layout.names = vec!["oslo".into()];
+    for (line, expected) in [
+        ("result command crash n1", "oslo crashes"),
+        ("result command heal", "The network heals"),
+        ("result command-like crash n1", "A node crashes"),
+        ("result stale-read client=c2", "c2 gets a stale read"),
+        ("result stale-read key=cart", "A client gets a stale read of cart"),
+    ] {
+        assert_eq!(describe(line, &setup).expect(line).capitalized(), expected);
+    }
 }

@@ -1,12 +1,13 @@
 //! What a class sees of a step or a review question, on a projector or on paper.
 
+use dynamo_explain::claims::Fragment;
 use dynamo_lessons::results::describe;
 use dynamo_lessons::{Act, Answer, Block, Inline, LessonStep};
 use dynamo_sim::script::{ContextChoice, OperationKind};
 use dynamo_sim::{Command, Moment, Setup};
 
 use super::prose::prose;
-use super::study::{Study, capitalized};
+use super::study::Study;
 use crate::trace::order;
 
 /// A step or a review question. Until it is revealed, it contains nothing of its answer.
@@ -111,7 +112,8 @@ pub(crate) fn kind(step: &LessonStep) -> Option<&'static str> {
 fn sentence(command: &Command, setup: &Setup) -> String {
     let Command::Operation(request) = command else {
         let phrase = describe(&format!("result command {command}"), setup);
-        return capitalized(&phrase.unwrap_or_else(|| setup.print_command(command))) + ".";
+        let phrase = phrase.unwrap_or_else(|| Fragment::plain(setup.print_command(command)));
+        return phrase.capitalized() + ".";
     };
     let (verb, quorum, is_blind) = match &request.kind {
         OperationKind::Get { .. } => ("gets".into(), 'R', false),

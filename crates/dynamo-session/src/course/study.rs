@@ -10,7 +10,7 @@ use dynamo_lessons::{Act, Block, Event, Inline, Lesson, LessonStep, Target, plai
 use dynamo_sim::history::Place;
 use dynamo_sim::script::Line;
 use dynamo_sim::trace::EventId;
-use dynamo_sim::{Command, Moment, Script, Setup, Time, english};
+use dynamo_sim::{Command, Moment, Script, Setup, Time};
 
 use crate::course::pages::Pages;
 use crate::course::prose::prose;
@@ -18,6 +18,7 @@ use crate::course::task::{GradedKind, GradedTask, Practice};
 use crate::trace::order::last_key;
 use crate::trace::shared::SharedRun;
 use crate::trace::stops;
+use crate::words::capitalized_unless_name;
 
 /// The progress in an open lesson.
 #[derive(Clone, Debug, PartialEq)]
@@ -340,7 +341,7 @@ fn improve_heading(step: &mut LessonStep) {
         _ => None,
     };
     step.title = match (word, prompt) {
-        ("Watch:", _) => capitalized(rest),
+        ("Watch:", _) => capitalized_unless_name(rest),
         _ if rest.parse::<u8>().is_err() => return,
         ("Prediction", None) => format!("Question {rest}"),
         ("Prediction" | "Exercise", Some(prompt)) => {
@@ -349,10 +350,4 @@ fn improve_heading(step: &mut LessonStep) {
         }
         _ => return,
     };
-}
-
-/// A text as the start of a sentence. A name such as `n3` keeps its spelling.
-pub(super) fn capitalized(text: &str) -> String {
-    let is_name = text.as_bytes().get(1).is_some_and(u8::is_ascii_digit);
-    if is_name { text.into() } else { english::capitalized(text) }
 }

@@ -241,7 +241,7 @@ fn an_author_can_require_the_action_at_which_students_take_over() {
         let (checklist, mut trials) = (outline.checklist(index, run), outline.trials(index, run)?);
         while trials.advance(usize::MAX) {}
         let entry = checklist.unrequired(&trials)?;
-        Some((checklist.entries[entry].phrase.clone(), checklist.goal_with(entry, Some(0))))
+        Some((checklist.entries[entry].phrase.to_string(), checklist.goal_with(entry, Some(0))))
     };
     for (clicks, steps, default, phrase, without, with) in [
         (
@@ -302,7 +302,9 @@ fn trial_attempts_follow_the_checklist() {
     let (list, index) = teach(MERGE, "3 .. 4", "Merge.");
     let (run, mut outline) = (&list.document.run, list.outline());
     let checklist = outline.checklist(index, run);
-    let entry = |word| checklist.entries.iter().position(|it| it.phrase.contains(word)).unwrap();
+    let entry = |word| {
+        checklist.entries.iter().position(|it| it.phrase.to_string().contains(word)).unwrap()
+    };
     for (goal, expected) in [
         (checklist.goal_with(entry("merges"), Some(0)), "Your clicks, By c1 instead of c3"),
         (checklist.goal_with(entry("merges"), Some(1)), "Your clicks"),
@@ -323,7 +325,8 @@ fn trial_attempts_follow_the_checklist() {
 fn a_teacher_can_rule_out_the_power_buttons() {
     let (list, index) = teach("cut n1 to n3; c1 put basket tea via n1", "1 .. hint", "Block.");
     let checklist = list.outline().checklist(index, &list.document.run);
-    let entry = checklist.entries.iter().position(|it| it.phrase == "no node crashes").unwrap();
+    let entry =
+        checklist.entries.iter().position(|it| it.phrase.to_string() == "no node crashes").unwrap();
     let list = list.with_outline(
         &|it| it.items[index].question.goal = checklist.goal_with(entry, Some(0)),
         false,

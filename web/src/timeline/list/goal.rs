@@ -3,6 +3,7 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use dynamo_explain::claims::Fragment;
 use dynamo_lessons::trials::Trial;
 use dynamo_session::course::outline::Outline;
 use dynamo_session::trace::shared::SharedRun;
@@ -11,7 +12,6 @@ use super::slices::use_slices;
 use crate::kit::fields::use_select;
 use crate::kit::prelude::*;
 use crate::kit::tag;
-use crate::words::capitalized_unless_name;
 
 /// The checklist begins with this many conditions, besides those that are ticked.
 const SHORT: usize = 3;
@@ -102,7 +102,7 @@ fn attempt(trial: Trial) -> Html {
 
 #[derive(PartialEq, Properties)]
 struct ConditionProps {
-    phrase: String,
+    phrase: Fragment,
     labels: Vec<String>,
     chosen: Option<usize>,
     on_choose: Callback<Option<usize>>,
@@ -113,7 +113,7 @@ fn Condition(ConditionProps { phrase, labels, chosen, on_choose }: &ConditionPro
     let (now, toggled) = (chosen.unwrap_or(0), chosen.xor(Some(0)));
     let (node, onchange) =
         use_select(now.to_string(), on_choose.reform(|it: String| it.parse().ok()));
-    let text = capitalized_unless_name(phrase);
+    let text = phrase.clone().capitalized();
     html! {
         <div class="goal-condition">
             <label><input type="checkbox" checked={chosen.is_some()} onchange={on_choose.reform(move |_| toggled)} />{ text }</label>

@@ -1,5 +1,6 @@
 //! The goal of an exercise: a checklist of the conditions that its author's clicks meet.
 
+use dynamo_explain::claims::Fragment;
 use dynamo_lessons::results::{Clicks, Condition, describe};
 use dynamo_lessons::trials::Trials;
 use dynamo_sim::script::{Line, Trigger};
@@ -18,7 +19,7 @@ pub struct Checklist {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Entry {
     /// What has to happen.
-    pub phrase: String,
+    pub phrase: Fragment,
     /// How narrow it can be: labels with their `dynamo-require` lines.
     pub variants: Vec<(String, Vec<String>)>,
     /// The variant that the goal has, if it is ticked.
@@ -62,7 +63,8 @@ impl Outline {
             entries.push(Entry { phrase, variants, chosen, rank, is_first });
         }
         entries.extend(lines.into_iter().map(|line| Entry {
-            phrase: describe(line, &run.get().script().setup).unwrap_or_else(|| line.into()),
+            phrase:
+                describe(line, &run.get().script().setup).unwrap_or_else(|| Fragment::plain(line)),
             variants: vec![(String::new(), vec![line.into()])],
             chosen: Some(0),
             rank: 0,
