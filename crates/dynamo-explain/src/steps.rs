@@ -38,6 +38,7 @@ use dynamo_sim::{Command, Moment, Run, TraceEvent, View};
 
 use crate::phrases::Names;
 pub use endings::{End, Ending};
+pub(crate) use faults::{all_wiped, wiped_together};
 pub use forwarding::is_takeover;
 pub use messages::purpose;
 use naming::{Naming, Style};

@@ -254,6 +254,17 @@ fn a_get_in_a_partition_says_what_it_missed() {
 }
 
 #[test]
+fn a_wipe_of_several_nodes_ends_with_one_caption_for_all() {
+    let script = "dynamo 1\nsetup nodes=3\nat 0s c1 put basket milk\nat 1s wipe n2\n\
+                  at 1s wipe n1\nuntil 2s\n";
+    let run = SharedRun::play(script.parse().expect("a script"));
+    let step = run.index().steps.all().iter().find(|it| it.commands.len() == 2).cloned();
+    let step = step.expect("the wipes");
+    let caption = line(&run, &run.get().view_at(step.end), Some(step.record));
+    assert_eq!(caption.expect("a caption").text, "n1 and n2 are down, and their disks are wiped.");
+}
+
+#[test]
 fn a_wipe_at_any_point_of_a_repair_is_not_followed_by_its_success() {
     let mut repairing = watched(&cluster("nodes=5"), &[PUT, "wipe n3", "restart n3"]);
     let mut wipes = 0;

@@ -50,7 +50,7 @@ pub fn compare(run: &Run, story: &str) {
 
     // A line counts a replica once, but a later line may repair it again.
     let pattern =
-        Regex::new(r"Anti-entropy repairs (?:(\d+) keys)?|(\d+) anti-entropy repair").unwrap();
+        Regex::new(r"Anti-entropy synchronized (?:(\d+) keys)?|(\d+) anti-entropy repair").unwrap();
     let counts = pattern.captures_iter(story).map(|found| {
         found.get(1).or(found.get(2)).map_or(1, |count| count.as_str().parse::<usize>().unwrap())
     });

@@ -44,7 +44,10 @@ fn a_stale_read_is_flagged_unless_anti_entropy_comes_first() {
         &format!("setup textbook {STALE}"),
         &[stale, "Read repair", "2 counted (sessions, register)"],
     );
-    assert_tells(&format!("setup {STALE}"), &["Anti-entropy repairs x on n3", "c1 gets B “new”."]);
+    assert_tells(
+        &format!("setup {STALE}"),
+        &["Anti-entropy synchronized x on n3", "c1 gets B “new”."],
+    );
 }
 
 #[test]
@@ -80,7 +83,10 @@ fn every_command_value_and_loss_is_told() {
         "put basket a / wipe n1 n2 n3",
         &["disks are wiped", "! 3.000s  lost write basket", "So c1’s acknowledged A was lost"],
     );
-    assert_tells("setup versions=lww / put k a / c2 put k b", &["A “a” to k loses to B “b”"]);
+    assert_tells(
+        "setup versions=lww / put k a / c2 put k b",
+        &["discarded k", "Last write wins discarded the acknowledged write A “a”: B “b” won"],
+    );
     assert_tells("put k a / until 1ms", &["The run ends before the response."]);
     assert_tells(
         "# Title / setup textbook / # Write it / put k v",
@@ -133,7 +139,7 @@ fn a_wrong_result_has_its_cause() {
     );
     assert_textbook(
         "versions=lww / clock n2 -5s / put cart milk via n3 / put cart eggs via n2",
-        &["last write wins. Key", "loses to A", "clock of n2 was behind"],
+        &["last write wins. Key", "A “milk” won by timestamp", "clock of n2 was behind"],
     );
     assert_textbook(
         "versions=clocks / put cart milk via n2 / c2 put cart eggs via n2",
@@ -278,7 +284,7 @@ fn results_are_those_on_the_disks() {
     let wiped = story(
         "setup nodes=3 anti-entropy=500ms / workload rate=100 reads=0 keys=300 skew=0 length=2s / wipe n2 / restart n2",
     );
-    assert!(wiped.contains("  Anti-entropy repairs 135 keys on n2.\n"), "{wiped}");
+    assert!(wiped.contains("  Anti-entropy synchronized 135 keys on n2.\n"), "{wiped}");
 }
 
 #[test]

@@ -85,11 +85,13 @@ pub(super) fn losses(
     let mut rows = Vec::new();
     let discards = audit.discards(usize::MAX);
     for discard in discards.iter().filter(|discard| own.contains(&discard.write)) {
-        let loser = write(&discard.key, discard.write);
-        let winner = naming.name(&discard.key, &[discard.winner]);
-        let mut sentences = vec![format!("{loser} loses to {winner} under last write wins.")];
+        let mut sentences =
+            vec![conflicts::discard(discard, &|put| naming.name(&discard.key, &[put]))];
         sentences.extend(discard.skew(audit).map(|skew| conflicts::skew(view, skew) + "."));
-        rows.extend(row("discarded", discard.event, sentences));
+        if let Some(mut discarded) = row("discarded", discard.event, sentences) {
+            discarded.name_key(&discard.key);
+            rows.push(discarded);
+        }
     }
     let lost = audit.flags().iter().filter(|flag| flag.anomaly == Anomaly::LostWrite);
     // A write that a lost one had replaced is not worth a line.

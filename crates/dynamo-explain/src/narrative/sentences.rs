@@ -11,7 +11,7 @@ use crate::phrases::Names;
 use crate::steps::naming::{Naming, Style};
 use crate::steps::obstacles::kept_copy;
 use crate::steps::writes::{
-    ReadRepairWords, RepairTarget, WriteWords, anti_entropy_refused, late_put,
+    ReadRepairWords, RepairTarget, WriteWords, anti_entropy_refused, late_put, synchronized_on,
 };
 
 /// More effects than this in one row are counted for each pair of nodes.
@@ -97,8 +97,8 @@ fn sentence(view: &View, effect: &Effect, what: &str, count: usize) -> String {
             ReadRepairWords { by, stale: node, target, what: Some(what) }.sentence(fate)
         }
         Action::AntiEntropy(Fate::DiskFull) => anti_entropy_refused(&format!("{what} on {node}")),
-        // A caption names the two nodes of an exchange, and the picture shows which has changed.
-        Action::AntiEntropy(_) => format!("Anti-entropy repairs {what} on {node}."),
+        // Without a picture, only the name tells which node of an exchange has changed.
+        Action::AntiEntropy(_) => synchronized_on(what, node) + ".",
         Action::CopyKept => kept_copy(by, what, node),
         Action::Transfer(fate) => words.transfer(Some(fate), effect.sender_keeps_key),
     }

@@ -15,7 +15,9 @@ use crate::phrases::Names;
 use crate::steps::naming::{Naming, Style};
 use crate::steps::obstacles::one_sided;
 use crate::steps::outcome::Report;
-use crate::steps::{Narrator, RunStep, StepKind, StepSubject, noted, sentence};
+use crate::steps::{
+    Narrator, RunStep, StepKind, StepSubject, all_wiped, noted, sentence, wiped_together,
+};
 
 const HOW_TO_PLACE: &str =
     "To use both sides, name clients in the partition, as in `partition c1 n1 from c2 n2`.";
@@ -52,7 +54,6 @@ impl Teller<'_> {
             row.name_key(key);
         }
         row.add_effects(view, key, effects);
-        let count = step.nodes.len();
         match (step.kind, trace.get(step.record).and_then(noted)) {
             // Their captions are about the last of their effects.
             (StepKind::Handoff | StepKind::ReadRepair, _)
@@ -60,11 +61,9 @@ impl Teller<'_> {
             // The count of the last exchange would contradict that of the whole step.
             (_, Some((_, Fact::AntiEntropyEnded { keys, .. })))
                 if !self.is_only_exchange(step, *keys, effects) => {}
-            _ if step.subject == StepSubject::Wipe && count > 1 && count == step.commands.len() => {
-                let mut nodes = step.nodes.clone();
-                nodes.sort_unstable();
-                let nodes = list(view, &nodes);
-                row.add([format!("{nodes} are down, and their disks are wiped.")]);
+            // The captions of the single disks would repeat it.
+            _ if let Some(wiped) = wiped_together(step) => {
+                row.add([all_wiped(&list(view, &wiped))])
             }
             (StepKind::Fault | StepKind::Command, _) => self.commands(step, &mut row),
             _ => row.add(self.caption(step, step.record)),

@@ -270,6 +270,22 @@ pub(super) fn unanswered(because: &dynamo_core::id::Subject) -> String {
     }
 }
 
+/// The nodes of a step that wipes several, and does nothing else.
+pub(crate) fn wiped_together(step: &RunStep) -> Option<Vec<NodeId>> {
+    let count = step.nodes.len();
+    if step.subject != StepSubject::Wipe || count < 2 || count != step.commands.len() {
+        return None;
+    }
+    let mut wiped = step.nodes.clone();
+    wiped.sort_unstable();
+    Some(wiped)
+}
+
+/// The result of such a step.
+pub(crate) fn all_wiped(nodes: &str) -> String {
+    format!("{nodes} are down, and their disks are wiped.")
+}
+
 /// What a fault has done to a disk. A lost hint is named, because no replica shows that loss.
 pub(super) fn disk_change(
     names: Names<'_>,

@@ -14,7 +14,7 @@ use super::obstacles::kept_copy;
 use super::remarks::duplicate_clocks;
 use super::subject::{StepKind, StepSubject};
 use super::timeline::{At, RunStep, Timeline};
-use super::writes::{ReadRepairWords, RepairTarget, anti_entropy_refused};
+use super::writes::{ReadRepairWords, RepairTarget, anti_entropy_refused, synchronized_on};
 use crate::phrases::{key_words, length};
 
 /// The children of a node in a Merkle tree.
@@ -210,13 +210,12 @@ pub(super) fn synchronized(
             keys.insert(key.clone());
         }
     }
-    let (key, by, with) = (key_words(key), it.names.endpoint(by), it.names.node(with));
+    let key = key_words(key);
+    let pair = it.names.list(&[by, with.into()]);
     Some(match keys.len() {
-        1 if it.view.is_none() || own != other => {
-            format!("Anti-entropy synchronized {key} between {by} and {with}.")
-        }
-        1 => format!("Anti-entropy synchronized {key}: {by} and {with} have {own}."),
-        keys => format!("Anti-entropy synchronized {keys} keys of {by} and {with}."),
+        1 if it.view.is_none() || own != other => synchronized_on(&key, &pair) + ".",
+        1 => format!("{}: both have {own}.", synchronized_on(&key, &pair)),
+        count => synchronized_on(&english::counted(count, "key"), &pair) + ".",
     })
 }
 

@@ -11,7 +11,7 @@ use dynamo_core::{Endpoint, Fact, Message, NodeId, Store};
 use dynamo_sim::trace::EventId;
 use dynamo_sim::{Time, TraceEvent, View, english};
 
-use super::narrator::Narrator;
+use super::narrator::{Narrator, nodes};
 use super::requests::captions as requests;
 use super::{endings, faults, forwarding, handoff, membership, messages, quorum, repair};
 use crate::phrases::members::{self, bad_change};
@@ -82,6 +82,12 @@ impl Narrator<'_> {
             }
             TraceEvent::DiskCompleted { node, asked, outcome } => {
                 requests::write(self, *node, *asked, outcome)?
+            }
+            TraceEvent::DiskChanged { .. }
+                if let Some(step) = self.step.filter(|step| step.record == self.id)
+                    && let Some(wiped) = faults::wiped_together(step) =>
+            {
+                faults::with_time(self, faults::all_wiped(&nodes(names, &wiped)))
             }
             TraceEvent::DiskChanged { node, fault, slots } => {
                 faults::with_time(self, faults::disk_change(names, *node, *fault, slots))

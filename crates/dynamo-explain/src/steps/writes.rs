@@ -123,6 +123,11 @@ pub(crate) fn late_put(node: &str, client: ClientId, version: &str) -> String {
     format!("{node} stores {client}’s write as {version} after all.")
 }
 
+/// What anti-entropy has done, without a full stop. `nodes` now have the keys in `what`.
+pub(crate) fn synchronized_on(what: &str, nodes: &str) -> String {
+    format!("Anti-entropy synchronized {what} on {nodes}")
+}
+
 /// `what` is a node, or some keys on a node.
 pub(crate) fn anti_entropy_refused(what: &str) -> String {
     format!("Anti-entropy cannot repair {what}: its disk is full.")

@@ -116,7 +116,7 @@ fn the_story_of_a_hint_in_captions() {
         n5 starts.
         n1 receives a message from n5 and no longer suspects it.
         n5 stores version A of cart on disk.
-        Anti-entropy synchronized cart between n4 and n5.
+        Anti-entropy synchronized cart on n4 and n5.
         Anti-entropy between n4 and n5 repaired 1 key (1 hash, 125 bytes sent).
         n2 sends its hinted replica of cart to n5 (hinted handoff).
         Hinted handoff: n2 delivers cart to n5.
