@@ -164,6 +164,8 @@ impl<'a> Words<'a> {
         parts.into_iter().reduce(|all, part| all.and(&format!("; {part}")))
     }
 
+    /// Compares wording, because different claims read alike: a skipped node and the receiver of a
+    /// lost write are both "down", and share one clause.
     fn grouped(self, clauses: impl Iterator<Item = Clause>) -> Vec<Fragment> {
         let mut parts: Vec<(Vec<NodeId>, Clause)> = Vec::new();
         for clause in clauses {

@@ -57,7 +57,8 @@ impl Row {
         }
     }
 
-    /// Adds the sentences that it does not have yet.
+    /// Adds the sentences that it does not have yet. Different records can share a caption, such
+    /// as "n1 and n2 crash", so it is the wording that must not repeat.
     fn add(&mut self, sentences: impl IntoIterator<Item = String>) {
         for sentence in sentences {
             if !self.sentences.contains(&sentence) {

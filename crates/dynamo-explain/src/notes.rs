@@ -41,7 +41,8 @@ pub fn notes(
     let wording = Wording { trace, view, version, causes: &told };
     let mut notes: Vec<Note> = Vec::new();
     for &cause in &told {
-        // Several causes can share their words. Only these two are told each time that they occur.
+        // Different causes can share a sentence, such as the disks that lost one put, so wording is
+        // compared: a reader needs it once. Only these two are told each time that they occur.
         let may_repeat = matches!(cause, Cause::Unhinted { .. } | Cause::RandomLoss { .. });
         for text in wording.sentences(cause) {
             if may_repeat || notes.iter().all(|note| note.text != text) {

@@ -20,7 +20,7 @@ struct Class {
 }
 
 /// The words of a result that do not vary between runs. In random scripts, every request, key, node
-/// and time has a digit.
+/// and time has a digit. A check has many rules, and only its statement says which one broke.
 fn cause(result: &str) -> String {
     result.split(' ').filter(|word| !word.contains(|it: char| it.is_ascii_digit())).collect()
 }

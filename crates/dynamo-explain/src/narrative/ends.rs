@@ -45,7 +45,8 @@ pub(super) fn of_repairs(run: &Run, steps: &Steps, last: &View) -> Vec<Row> {
 /// What the reader has been told of the membership changes.
 pub(super) struct Changes {
     ordered: OrderedChanges,
-    /// The sentences about the current stall.
+    /// The sentences about the current stall that the reader has seen. They are kept as text,
+    /// because a caption can have said them too.
     waits: Vec<String>,
 }
 

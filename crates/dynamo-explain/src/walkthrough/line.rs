@@ -141,6 +141,8 @@ impl Writer<'_> {
         }
     }
 
+    /// Whether the reader has seen its words. Another claim may have had them: a node that is down
+    /// and a write that it never got are one line.
     pub(super) fn was_said(&self, claim: &Claim) -> bool {
         self.said.borrow().contains(&self.wording(claim))
     }

@@ -215,7 +215,8 @@ impl Author<'_> {
     }
 }
 
-/// A sentence as a line, which has no full stop.
+/// A caption as a line, which has no full stop. Captions end themselves, since many have several
+/// sentences.
 fn sentence(text: &str) -> WhyLine {
     WhyLine::text(text.strip_suffix('.').unwrap_or(text))
 }

@@ -47,6 +47,7 @@ pub(in crate::document::player) struct Beat {
     pub reading: f64,
     /// Whether its caption is also that of the picture at which playback rests.
     pub is_result: bool,
+    /// Beats are compared by it: a viewer who has read a caption cannot tell whose record it is.
     pub(super) text: String,
     /// Whether that text is shown, and not what the record says of each frame.
     is_fixed: bool,
