@@ -110,10 +110,9 @@ fn keep<T, E: ToString>(result: Result<T, E>, error: &mut Option<String>) -> Opt
     }
 }
 
-/// The text as a sentence: with a capital at the start and a full stop at the end.
+/// A clause as a sentence: with a capital at the start and a full stop at the end.
 pub(crate) fn sentence(text: &str) -> String {
-    let stop = if text.ends_with('.') { "" } else { "." };
-    format!("{}{stop}", english::capitalized(text))
+    english::capitalized(text) + "."
 }
 
 /// The node with this name.
