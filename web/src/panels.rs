@@ -22,6 +22,7 @@ pub(crate) mod quorums;
 mod replay;
 pub(crate) mod risks;
 pub(crate) mod run_text;
+mod same_run;
 mod search;
 pub(crate) mod selected;
 pub(crate) mod settings;

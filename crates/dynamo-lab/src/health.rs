@@ -1,7 +1,6 @@
 //! What clients experienced in one run, in equal intervals and in total.
 
 pub mod chart;
-pub mod variant;
 
 use dynamo_analysis::inspect::cost::TARGET;
 use dynamo_check::audit::health::{Band, ClientOutcome, Health, Response};

@@ -2,7 +2,6 @@
 
 use dynamo_core::Duration;
 use dynamo_lab::health::chart::HealthChart;
-use dynamo_lab::health::variant::Variant;
 use dynamo_lab::health::{Timeline, describe, interval_for};
 use dynamo_lab::measure::{Measure, measure};
 use dynamo_scene::shape::Point;
@@ -21,6 +20,11 @@ at 20s restart n2
 until 60s
 ";
 
+/// The same outage under other settings.
+fn outage_with(settings: &str) -> Run {
+    run(&format!("dynamo 1\nsetup nodes=5 n=3 seed=7 {settings}\n{OUTAGE}"))
+}
+
 fn timeline(run: &Run) -> Timeline {
     let end = run.script().horizon();
     Timeline::of(run, end, interval_for(end))
@@ -29,8 +33,7 @@ fn timeline(run: &Run) -> Timeline {
 #[test]
 fn the_totals_agree_with_the_transcript_and_the_laboratory() {
     let sloppy = play(OUTAGE);
-    let variants = [Variant::Sloppy(false), Variant::Quorum(1, 1), Variant::LastWriteWins(true)];
-    let others = variants.map(|it| Run::new(it.apply(sloppy.script())));
+    let others = ["r=2 w=2 mode=strict", "r=1 w=1", "r=2 w=2 versions=lww"].map(outage_with);
     for run in others.iter().chain([&sloppy]) {
         let timeline = timeline(run);
         let sum = |at: usize| timeline.intervals.iter().map(|it| it.counts[at]).sum::<u64>();
@@ -80,7 +83,7 @@ fn lost_writes_agree_with_the_summary_of_the_checks() {
 #[test]
 fn sloppy_trades_stale_reads_for_the_requests_that_strict_fails() {
     let run = play(OUTAGE);
-    let strict = timeline(&Run::new(Variant::Sloppy(false).apply(run.script()))).total;
+    let strict = timeline(&outage_with("r=2 w=2 mode=strict")).total;
     let sloppy = timeline(&run).total;
     assert_eq!(sloppy.requests(), strict.requests());
     assert!((6..10).contains(&(100 * sloppy.counts[1] / sloppy.reads)), "{}", sloppy.stale_share());
@@ -149,7 +152,7 @@ fn faults_and_membership_changes_are_bands() {
 #[test]
 fn a_press_selects_a_request_of_the_spike_under_it() {
     let sloppy = play(OUTAGE);
-    let strict = Run::new(Variant::Sloppy(false).apply(sloppy.script()));
+    let strict = outage_with("r=2 w=2 mode=strict");
     let runs = [&sloppy, &strict].map(|run| (String::new(), timeline(run)));
     let chart = HealthChart { runs: &runs, end: Time(60_000_000), width: 600.0, lane: 40.0 };
     let select = |y| chart.select(Point::new(125.0, y));

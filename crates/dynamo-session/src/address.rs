@@ -127,6 +127,8 @@ pub fn left_out(session: &Session, link: &str) -> Option<String> {
     let comparison = session.document.comparison.as_ref();
     if comparison.is_some_and(|other| other.variant.is_none()) {
         missing.push("the second branch");
+    } else if comparison.is_some() && part(link, "compare").is_none() {
+        missing.push("the comparison");
     }
     if missing.is_empty() {
         return None;

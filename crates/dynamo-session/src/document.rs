@@ -25,10 +25,10 @@ pub mod unapplied;
 use std::ops::Deref;
 use std::rc::Rc;
 
-use dynamo_lab::health::variant::Variant;
 use dynamo_sim::history::{BranchTree, Place};
 use dynamo_sim::{Script, Time};
 
+use crate::commands::what_if::WhatIf;
 use crate::course::exercise::Exercise;
 use crate::course::study::Study;
 use crate::document::activity::Activity;
@@ -155,7 +155,7 @@ impl Document {
     pub(super) fn synced(&self, time: Time) -> Option<Document> {
         let other = self.comparison.as_ref()?;
         let run = other.run.clone().known_to(time);
-        let comparison = (run != other.run).then_some(Comparison { run, ..*other })?;
+        let comparison = (run != other.run).then(|| Comparison { run, ..other.clone() })?;
         Some(Document(Contents { comparison: Some(comparison), ..self.0.clone() }))
     }
 
@@ -238,9 +238,9 @@ impl Document {
         self.custom_lesson().or(self.lesson())
     }
 
-    /// The setting under which the run is compared with itself.
-    pub fn variant(&self) -> Option<Variant> {
-        self.comparison.as_ref()?.variant
+    /// The settings under which the run is compared with itself.
+    pub fn variant(&self) -> Option<&WhatIf> {
+        self.comparison.as_ref()?.variant.as_ref()
     }
 
     /// The run of one side of that comparison. Without one, there is only the user's run.
@@ -253,9 +253,7 @@ impl Document {
 
     /// The names of the script's run and of its variant, if the two are compared.
     pub fn variant_names(&self) -> Option<[String; 2]> {
-        let variant = self.variant()?;
-        let own = variant.in_script(self.run.get().script());
-        Some([own.map_or("this run".into(), Variant::name), variant.name()])
+        Some(self.variant()?.run_names(self.run.get().script()))
     }
 
     /// Whether the end is part of a prepared script, so that playback pauses there under traffic.

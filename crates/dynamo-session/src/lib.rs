@@ -12,7 +12,8 @@
 //! | `Activity` | What that run is part of: free play, the tour, an example or a lesson |
 //! | `Selection` | What the user looks at. It never changes the document. |
 //! | `Look` | A mode of the stage, and the view beside it. A step can store one. |
-//! | `Variant` | A setting under which a run is compared with itself ("Same run with…") |
+//! | `WhatIf` | The settings, or the missing faults, under which a run is replayed and compared with itself |
+//! | Variant | Such a replay under traffic. Its commands keep their times, so it plays beside the user's run and gets each new command. Without traffic they keep their order (`OpenReplay`). |
 //! | Pictured run | The run on screen: the document's, or its variant while "Why?" explains that |
 //! | `Shown` | The pictured run at the playhead, with the selection: the props of a panel |
 //! | `RingData` | All that one ring is drawn from, on the page or in an exported picture |

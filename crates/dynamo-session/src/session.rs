@@ -251,6 +251,9 @@ impl Session {
         // Leaving "Add steps" gives the remaining commands, which changes the run and the playhead.
         self.follow_adding();
 
+        // The end of a comparison changes which run is pictured.
+        self.follow_comparison(before);
+
         // What the user looks at follows the run and the playhead.
         self.follow_replay(before);
         self.follow_step(before);

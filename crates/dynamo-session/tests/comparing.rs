@@ -3,7 +3,6 @@
 use dynamo_analysis::overview::Mode;
 use dynamo_analysis::pick::Pick;
 use dynamo_core::NodeId;
-use dynamo_lab::health::variant::Variant;
 use dynamo_session::course::study::Reader;
 use dynamo_session::selection::why;
 use dynamo_session::session::{Action, Branching, Clock, Explain, Jump, Playback, Select, Session};
@@ -15,10 +14,9 @@ use dynamo_session::{address, files};
 use dynamo_sim::trace::EventId;
 use dynamo_sim::{Moment, Time, TraceEvent};
 
-use crate::integration::driver::{self, Case, Dice};
+use crate::integration::driver::{self, Case, Dice, compared_with};
 
 const LESSON: &str = include_str!("driver/a-hint-under-traffic.md");
-const SLOPPY: Variant = Variant::Sloppy(true);
 const LATER: Time = Time(4_000_000);
 
 /// The lesson at its exercise, after some traffic.
@@ -45,7 +43,7 @@ fn bars(session: &Session, run: usize) -> Vec<Action> {
 }
 
 fn explaining_variant(session: &Session) -> Session {
-    let compared = session.reduce(Branching::Vary(SLOPPY));
+    let compared = session.reduce(Branching::Vary(compared_with("sloppy")));
     compared.reduce(bars(&compared, 1).pop().expect("a bar"))
 }
 
@@ -70,7 +68,11 @@ fn a_goal_that_only_the_variant_reaches_earns_no_point() {
 
         let back = asking.reduce(Select::Close);
         assert_eq!(percent(&back), 0.0);
-        assert_eq!(back.document.variant(), Some(SLOPPY), "a lesson keeps its comparison");
+        assert_eq!(
+            back.document.variant(),
+            Some(&compared_with("sloppy")),
+            "a lesson keeps its comparison"
+        );
 
         let solved = back.reduce(driver::command("set mode=sloppy"));
         assert_eq!(percent(&solved.reduce(Jump::PauseAt(Moment::at(Time(8_000_000))))), 100.0);
@@ -109,7 +111,7 @@ fn a_message_of_the_variant_is_not_selected_in_the_users_run() {
     let exits: [Action; 4] = [
         Select::CloseWhy.into(),
         Branching::Part.into(),
-        Branching::Vary(Variant::LastWriteWins(true)).into(),
+        Branching::Vary(compared_with("lww")).into(),
         driver::command("restart n2"),
     ];
     for exit in exits {
@@ -122,13 +124,13 @@ fn a_message_of_the_variant_is_not_selected_in_the_users_run() {
 fn look(session: &Session, dice: &mut Dice) -> Action {
     let way = dice.pick(&[Way::Forward, Way::Back]);
     match dice.below(16) {
-        0 => Branching::Vary(dice.pick(&[SLOPPY, SLOPPY, Variant::LastWriteWins(true)])).into(),
+        0 => Branching::Vary(compared_with(dice.pick(&["sloppy", "sloppy", "lww"]))).into(),
         1 if way == Way::Back => Branching::Part.into(),
         1 => Branching::Swap.into(),
         2..=6 => {
             let mut bars = bars(session, dice.pick(&[0, 1, 1]));
             if bars.is_empty() {
-                return Branching::Vary(SLOPPY).into();
+                return Branching::Vary(compared_with("sloppy")).into();
             }
             bars.swap_remove(dice.below(bars.len()))
         }

@@ -4,6 +4,7 @@ mod actions;
 mod answers;
 mod chapters;
 mod clicks;
+mod compared_traffic;
 mod comparing;
 mod course;
 mod driver;

@@ -1,7 +1,6 @@
 //! Links, files and names of released versions, as the page opens them.
 #![cfg(not(target_arch = "wasm32"))]
 
-use dynamo_lab::health::variant::Variant;
 use dynamo_lessons::{Lesson, Tab};
 use dynamo_merge::Draft;
 use dynamo_session::address::options::with_options;
@@ -292,16 +291,11 @@ fn links_keep_their_mode_view_and_comparison() {
         // Its traffic is forwarded past a crashed first replica, which then led to a fallback.
         assert!(said(&page).is_some_and(|notice| notice.ends_with("it diverges after 1.57 s.")));
         assert_eq!(page.selection.view, Some(Tab::Traffic));
-        page.document.comparison.as_ref().and_then(|it| it.variant).expect("a comparison")
+        page.document.variant().expect("a comparison").name()
     };
     assert_eq!(
         sample("fc42db3/compare-links.txt").text.lines().map(compared).collect::<Vec<_>>(),
-        [
-            Variant::Sloppy(false),
-            Variant::Handoff(false),
-            Variant::LastWriteWins(true),
-            Variant::Quorum(1, 1)
-        ]
+        ["strict quorum", "no hinted handoff", "last write wins", "R = 1, W = 1"]
     );
 }
 

@@ -11,7 +11,7 @@ use dynamo_sim::trace::Ended;
 use dynamo_sim::{Moment, View};
 
 use crate::integration::driver::{
-    Case, Dice, after, after_all, aimed, clicked, command, labels, opened, script, submitted, view,
+    Case, Dice, after, after_all, aimed, clicked, command, labels, script, submitted, view,
     view_in_turn, with_setup,
 };
 
@@ -168,10 +168,6 @@ fn last_write_wins_shows_what_it_would_change_and_otherwise_applies_at_once() {
         assert_eq!(script(&asked), script(&conflict));
         assert!(script(&asked.reduce(Replaying::Adopt)).contains("versions=lww"));
     }
-
-    let busy = opened("setup textbook\nat 0s workload rate=50 length=1s");
-    let reopened = busy.reduce(Replaying::LastWriteWins(true));
-    assert!(reopened.replay().is_none() && script(&reopened).contains("versions=lww"));
 }
 
 #[test]

@@ -71,12 +71,12 @@ fn the_menu_has_the_values_that_the_request_did_not_have() {
 }
 
 #[test]
-fn under_traffic_it_has_the_variants_and_compares_on_one_clock() {
+fn under_traffic_it_has_the_same_menu_and_compares_on_one_clock() {
     let session =
         played("setup textbook\nat 0s workload rate=20 length=1s\nat 500ms c9 put basket a");
     let all = listed(&session, "c9.1");
     assert!(
-        all.contains("W 2: 1 3") && !all.contains("N 3") && !all.contains("Read repair"),
+        all.contains("W 2: 1 3") && all.contains("N 3") && all.contains("Read repair"),
         "{all}"
     );
     let premise = choice(&session, "c9.1", "W had been 3").premise;

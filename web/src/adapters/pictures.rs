@@ -138,6 +138,8 @@ fn pair(session: &Session) -> Option<String> {
     for ((run, name), x) in runs.into_iter().zip(document.variant_names()?).zip([0.0, WIDTH]) {
         let [_, stale, failed] = counts(run, now.time);
         let ring = svg::document(&RingData::at(run, now, &session.selection).exported(), &name, "");
+        // The value of a setting can come from a link.
+        let name = svg::escaped(&name);
         sides += &format!(
             "<g transform=\"translate({x} {HEAD})\">{ring}<text class=\"heading\" x=\"{}\" y=\"-16\" font-size=\"32\" \
              text-anchor=\"middle\">{name}: {failed} failed, {stale} stale</text></g>",

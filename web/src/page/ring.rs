@@ -8,7 +8,7 @@ use dynamo_analysis::overview::Mode;
 use dynamo_analysis::pick::Pick;
 use dynamo_core::NodeId;
 use dynamo_session::course::study::Study;
-use dynamo_session::session::{Action, Branching, Select, Session};
+use dynamo_session::session::{Action, Branching, Replaying, Select, Session};
 use dynamo_session::shown::{Shown, trees};
 use dynamo_sim::{Command, Time};
 
@@ -136,12 +136,22 @@ fn captions(session: &Session, shown: &Shown, is_still: bool) -> Html {
     }
 }
 
-/// The exit of a comparison, or else the offer to give an early crash in its turn.
+/// The exits of a comparison, or else the offer to give an early crash in its turn.
 fn aside(session: &Session, surface: Surface, dispatch: &Dispatch) -> Html {
     // A small window compares in the chart alone, so the exit does not belong to the second ring.
     if surface.tools && session.document.comparison.is_some() {
         let stop = dispatch.callback::<MouseEvent>(Branching::Part);
-        return html! { <p class="aside twin-exit">{ tag::button("link", "Stop comparing", stop) }</p> };
+        let adopt = dispatch.callback::<MouseEvent>(Replaying::Adopt);
+        // An example is about both of its runs.
+        let can_adopt = session.document.variant().is_some()
+            && session.offers().shortcuts
+            && session.document.activity.staging().is_none();
+        return html! {
+            <p class="aside twin-exit">
+                if can_adopt { { tag::button("link", "Continue from the replay", adopt) } }
+                { tag::button("link", "Stop comparing", stop) }
+            </p>
+        };
     }
     if surface.commands
         && session.notice.is_none()

@@ -9,17 +9,16 @@ use dynamo_explain::phrases::text::instant;
 use dynamo_lab::csv;
 use dynamo_lab::health::{Interval, Timeline, chart, describe};
 use dynamo_lab::picture::time;
-use dynamo_session::session::{Action, Branching};
 use dynamo_session::shown::health::{ADDED, Report, WHY_LATEST};
 use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::trace::EventId;
 use dynamo_sim::{Time, TraceEvent};
 
 use crate::adapters::files;
-use crate::kit::fields::use_select;
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::kit::text::length;
+use crate::panels::same_run::SameRun;
 use crate::platform::theme;
 use crate::state::store::{Dispatch, use_dispatch};
 use crate::state::surface::Surface;
@@ -45,17 +44,6 @@ pub(crate) struct TotalsProps {
 pub(crate) fn Totals(TotalsProps { report, has_latency }: &TotalsProps) -> Html {
     let dispatch = use_dispatch();
     let is_open = use_state_eq(|| false);
-    let choose = {
-        let (dispatch, variants) = (dispatch.clone(), report.variants.clone());
-        Callback::from(move |name: String| {
-            let variant = variants.iter().find(|it| it.name() == name);
-            dispatch.dispatch(variant.map_or(Action::Branching(Branching::Part), |it| {
-                Action::Branching(Branching::Vary(*it))
-            }));
-        })
-    };
-    let (select, onchange) =
-        use_select(report.variant.map(|it| it.name()).unwrap_or_default(), choose);
     let save = |name: &'static str, ending: &'static str, text: fn(&Report, &str) -> String| {
         let (dispatch, report) = (dispatch.clone(), report.clone());
         let onclick = Callback::from(move |_: MouseEvent| {
@@ -82,13 +70,7 @@ pub(crate) fn Totals(TotalsProps { report, has_latency }: &TotalsProps) -> Html 
             if report.is_added {
                 { tag::hint(ADDED) }
             } else if Surface::of(&session).other_runs {
-                <label class="labelled">
-                    { "Same run with…" }
-                    <select ref={select} class="input" {onchange}>
-                        <option value="">{ "nothing changed" }</option>
-                        { for report.variants.iter().map(|it| html! { <option value={it.name()}>{ it.name() }</option> }) }
-                    </select>
-                </label>
+                <SameRun document={session.document.clone()} />
             }
             if let Some(siblings) = siblings { { tag::hint(siblings) } }
             <div class="totals-more">

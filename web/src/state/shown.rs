@@ -83,7 +83,7 @@ fn use_step_view(session: &Session) -> Rc<StepView> {
 fn use_report(session: &Session, step: &StepView) -> Option<Rc<Report>> {
     let last = use_mut_ref(|| None::<Rc<Report>>);
     let document = &session.document;
-    let added = use_memo((document.opened, step.traffic.clone(), step.variant), |_| {
+    let added = use_memo((document.opened, step.traffic.clone(), step.variant.clone()), |_| {
         Report::with_traffic(&document.study()?.lesson.script, step).map(Rc::new)
     });
     let is_staged = document.activity.staging().is_some();

@@ -6,10 +6,11 @@ mod layers;
 use std::fmt::{self, Display};
 
 use dynamo_analysis::overview::Mode;
-use dynamo_lab::health::variant::Variant;
 use dynamo_lessons::Tab;
 
-use crate::document::route::{Route, part, unknown, variant_name};
+use crate::commands::what_if::WhatIf;
+use crate::commands::what_if::text::WORDS;
+use crate::document::route::{Route, part, unknown};
 use crate::selection::topic::Topic;
 use crate::selection::why::Side;
 use crate::session::{Action, Branching, Layer, Layers, Playback, Select, Session, Touring};
@@ -50,13 +51,12 @@ pub fn end(session: &Session) -> Option<Action> {
     is_run.then(|| Playback::Aim(script::end(&session.document.run)).into())
 }
 
-fn comparison(session: &Session, name: &str) -> Action {
-    let all = Variant::all(session.document.run.get().script());
-    let names: Vec<_> = all.iter().copied().map(variant_name).collect();
-    match names.iter().position(|it| it == name) {
-        Some(index) => Action::Branching(Branching::Vary(all[index])),
-        None => Action::Fail(unknown("comparison", name, &[&names.join(", ")])),
+fn comparison(name: &str) -> Action {
+    if let Some(premise) = WhatIf::named(name) {
+        return Branching::Vary(premise).into();
     }
+    let words = WORDS.map(|(word, ..)| word).join(", ");
+    Action::Fail(unknown("comparison", name, &[&words, "or R and W as in r1-w3"]))
 }
 
 /// What is on screen: `&chapter=repair&compare=strict&mode=keys&view=load&why=c1.2`.
@@ -82,7 +82,7 @@ impl Screen {
     pub fn of(session: &Session) -> Screen {
         Screen {
             chapter: session.chapter(),
-            comparison: session.document.variant().map(variant_name),
+            comparison: session.document.variant().map(WhatIf::link_name),
             is_at_end: false,
             mode: Some(session.mode().name().into()),
             view: session.selection.view.map(Tab::name),
@@ -144,7 +144,7 @@ impl Screen {
     fn show_look(&self, session: Session) -> Session {
         let actions = [
             self.chapter.map(|chapter| Touring::Guide(chapter).into()),
-            self.comparison.as_ref().map(|name| comparison(&session, name)),
+            self.comparison.as_deref().map(comparison),
             if self.is_at_end { end(&session) } else { None },
             self.mode.as_deref().map(mode),
             self.view.as_deref().map(view),

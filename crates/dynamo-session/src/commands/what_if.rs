@@ -1,17 +1,17 @@
 //! The premise of "What if?": settings that hold from the start of a replay, or faults that it
-//! does without.
+//! does without. Every comparison of a run with itself is made from one, with or without traffic.
 
 pub mod choices;
 pub(crate) mod faults;
-mod text;
+mod names;
+pub(crate) mod text;
+mod traffic;
 
 use dynamo_core::{Change, RequestId, Strategy, Strictness};
-use dynamo_lab::health::variant::Variant;
 use dynamo_sim::script::{
     Line, OperationCommand, OperationKind, Setting, SettingSpec, Trigger, standard_term,
 };
-use dynamo_sim::trace::loads::has_workload;
-use dynamo_sim::{Command, Moment, Script, View};
+use dynamo_sim::{Command, Moment, Script, Setup, View};
 use itertools::Itertools;
 
 use super::forms;
@@ -27,8 +27,6 @@ pub struct WhatIf {
     fields: Vec<(&'static str, String)>,
     /// The faults that it leaves out, each by the index of the script's line that starts it.
     faults: Vec<usize>,
-    /// The same premise for a run with traffic, whose comparison has one clock.
-    pub(crate) variant: Option<Variant>,
     /// The request that it is about. Its replay opens there.
     pub request: Option<RequestId>,
     /// Whether it changes only an option of that request, such as its own `r=`.
@@ -73,17 +71,25 @@ impl WhatIf {
         WhatIf::new(fields.map(|(name, value)| (name, value.into())).to_vec())
     }
 
-    /// The setting of a variant.
-    pub(crate) fn of_variant(variant: Variant, script: &Script) -> WhatIf {
-        let names: &[&'static str] = match variant {
-            Variant::Sloppy(_) => &["mode"],
-            Variant::Handoff(_) => &["hinted-handoff"],
-            Variant::LastWriteWins(_) => &["versions"],
-            Variant::Quorum(..) => &["r", "w"],
-        };
-        let setup = variant.apply(script).setup;
-        let fields = names.iter().map(|name| (*name, forms::value(&setup, name))).collect();
-        WhatIf { variant: Some(variant), ..WhatIf::new(fields) }
+    /// One setting with its value.
+    pub(crate) fn setting(name: &'static str, value: &str) -> WhatIf {
+        WhatIf::new(vec![(name, value.into())])
+    }
+
+    /// Last write wins, or else siblings.
+    pub(crate) fn last_write_wins(is_on: bool) -> WhatIf {
+        WhatIf::setting("versions", if is_on { "lww" } else { "dotted" })
+    }
+
+    /// The same premise without the request that has raised it. `None` if it leaves out a fault or
+    /// changes only that request.
+    pub(crate) fn only_settings(&self) -> Option<WhatIf> {
+        (self.faults.is_empty() && !self.is_option).then(|| WhatIf::new(self.fields.clone()))
+    }
+
+    /// Whether a request of a script has another value for one of its settings.
+    pub(crate) fn differs_from(&self, script: &Script) -> bool {
+        self.fields.iter().any(|(name, value)| own_values(script, name) != [value.as_str()])
     }
 
     /// Whether it changes nothing.
@@ -100,13 +106,35 @@ impl WhatIf {
     pub(crate) fn left_out(&self, script: &Script) -> Vec<bool> {
         let of_faults = faults::lines(script, &self.faults);
         let lines = script.lines.iter().enumerate();
-        lines.map(|(index, line)| of_faults.contains(&index) || self.replaces(line)).collect()
+        lines
+            .map(|(index, line)| of_faults.contains(&index) || self.replaces(&line.command))
+            .collect()
     }
 
-    /// Whether a line changes one of its settings.
-    fn replaces(&self, line: &Line) -> bool {
+    /// Whether a command changes one of its settings.
+    fn replaces(&self, command: &Command) -> bool {
         let mut names = self.fields.iter().map(|(name, _)| name);
-        !self.is_option && names.any(|name| value_set_by(&line.command, name).is_some())
+        !self.is_option && names.any(|name| value_set_by(command, name).is_some())
+    }
+
+    /// What a command of the user's becomes in a replay with this setup, unless it is left out.
+    pub(crate) fn adapt(&self, command: &Command, setup: &Setup) -> Option<Command> {
+        if self.replaces(command) {
+            return None;
+        }
+        let mut command = command.clone();
+        self.limit_quorum(&mut command, setup);
+        Some(command)
+    }
+
+    /// Lowers the R or W of a command to the N that this premise has given to a setup.
+    fn limit_quorum(&self, command: &mut Command, setup: &Setup) {
+        if let Command::Set(Setting::R(needed) | Setting::W(needed))
+        | Command::Operation(OperationCommand { needed: Some(needed), .. }) = command
+            && self.changes("n")
+        {
+            *needed = setup.quorum.n().min(*needed);
+        }
     }
 
     /// A script with these settings from its start. The times of its commands stay.
@@ -120,13 +148,17 @@ impl WhatIf {
             self.change_option(&mut script);
             return Ok(script);
         }
+        // A window for hints is an error without hinted handoff.
+        if self.fields.iter().any(|(name, value)| *name == "hinted-handoff" && value == "off") {
+            script.setup.config.max_hint_window = None;
+        }
         script.setup = forms::setup(script.setup, &self.fields).map_err(|errors| {
             let (name, error) = &errors[0];
             format!("Another setting excludes this one. {}: {error}", label(name))
         })?;
         script.lines.retain(|_| left_out.next() == Some(false));
-        if self.changes("n") {
-            limit_quorums(&mut script);
+        for line in &mut script.lines {
+            self.limit_quorum(&mut line.command, &script.setup);
         }
         for (name, value) in &self.fields {
             // Some settings are no part of a setup.
@@ -233,16 +265,7 @@ impl Offer {
         let past = script.lines.iter().rev().filter(|line| is_past(line));
         let changes =
             past.take_while(|line| matches!(line.command, Command::Set(R(_) | W(_) | Mode(_))));
-        // A comparison under traffic varies only one setting.
-        let most = if has_workload(script) { 1 } else { usize::MAX };
-        let changes: Vec<&Line> = changes.take(most).collect();
-        let variant = match changes.first()?.command {
-            Command::Set(Mode(Strictness::Sloppy)) => Some(Variant::Sloppy(true)),
-            Command::Set(Mode(Strictness::Strict)) => Some(Variant::Sloppy(false)),
-            Command::Set(Mode(_)) if has_workload(script) => return None,
-            Command::Set(Mode(_)) => None,
-            _ => Some(Variant::Quorum(view.quorum().r(), view.quorum().w())),
-        };
+        let changes: Vec<&Line> = changes.collect();
         let mut fields = Vec::new();
         for name in ["r", "w", "mode"] {
             if let Some(value) = changes.iter().find_map(|line| value_set_by(&line.command, name))
@@ -251,17 +274,22 @@ impl Offer {
                 fields.push((name, value));
             }
         }
+        if fields.is_empty() {
+            return None;
+        }
         // R and W may rely on an N that the run has raised.
         if forms::setup(script.setup.clone(), &fields).is_err() {
             fields.insert(0, ("n", view.quorum().n().to_string()));
             forms::setup(script.setup.clone(), &fields).ok()?;
         }
         let (statement, question) = match &fields[..] {
-            [] => return None,
-            [("mode", kind)] => (
-                format!("The quorum is {kind} from now on."),
-                format!("What if it had been {kind} all along?"),
-            ),
+            [("mode", mode)] => {
+                let kind = names::short(mode);
+                (
+                    format!("The quorum is {kind} from now on."),
+                    format!("What if it had been {kind} all along?"),
+                )
+            }
             [(name, value)] => (
                 format!("{} applies from now on.", described(name, value)),
                 format!("What if {} had been {value} all along?", name.to_ascii_uppercase()),
@@ -271,21 +299,7 @@ impl Offer {
                 (format!("From now on: {all}."), "What if it had been so all along?".into())
             }
         };
-        Some(Offer { statement, question, premise: WhatIf { variant, ..WhatIf::new(fields) } })
-    }
-}
-
-/// Lowers each R and W of a script's commands to the N of its setup.
-fn limit_quorums(script: &mut Script) {
-    let n = script.setup.quorum.n();
-    for line in &mut script.lines {
-        match &mut line.command {
-            Command::Set(Setting::R(needed) | Setting::W(needed))
-            | Command::Operation(OperationCommand { needed: Some(needed), .. }) => {
-                *needed = n.min(*needed);
-            }
-            _ => {}
-        }
+        Some(Offer { statement, question, premise: WhatIf::new(fields) })
     }
 }
 
@@ -362,17 +376,26 @@ fn value_set_by(command: &Command, name: &str) -> Option<String> {
 /// of `only` one request.
 fn values_at_requests(script: &Script, name: &str, only: Option<RequestId>) -> Vec<String> {
     let (mut current, mut values) = (Values::initial(&script.setup).text(name), Vec::new());
+    let mut has_traffic = false;
     for Line { command, .. } in &script.lines {
         if let Some(value) = value_set_by(command, name) {
             current = value;
         } else if matches!(command, Command::Operation(operation) if Some(operation.request) == only)
         {
             return vec![current];
-        } else if matches!(command, Command::Operation(_) | Command::Workload(_))
-            && values.last() != Some(&current)
-        {
+        }
+        // Traffic sends requests between the lines, so it meets every later value.
+        has_traffic |= matches!(command, Command::Workload(_));
+        let is_used = has_traffic || matches!(command, Command::Operation(_));
+        if is_used && values.last() != Some(&current) {
             values.push(current.clone());
         }
     }
     values
+}
+
+/// The values of a setting in a script's own run, in their order. There is at least one.
+fn own_values(script: &Script, name: &str) -> Vec<String> {
+    let values = values_at_requests(script, name, None);
+    if values.is_empty() { vec![Values::initial(&script.setup).text(name)] } else { values }
 }

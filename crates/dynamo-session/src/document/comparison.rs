@@ -1,10 +1,13 @@
-//! The second run of a comparison: another branch, or the same one under another setting.
+//! The second run of a comparison: another branch, or the same one under other settings.
 
-use dynamo_lab::health::variant::Variant;
 use dynamo_sim::history::{BranchTree, Place};
-use dynamo_sim::{Command, Moment};
+use dynamo_sim::trace::Refused;
+use dynamo_sim::{Command, Moment, TraceEvent, transcript};
 
+use super::Document;
+use crate::commands::what_if::WhatIf;
 use crate::trace::shared::SharedRun;
+use crate::words::text;
 
 /// The second run of a comparison.
 #[derive(Clone, Debug, PartialEq)]
@@ -15,30 +18,85 @@ pub struct Comparison {
     pub run: SharedRun,
     /// Whether it is drawn before the shown run.
     pub is_first: bool,
-    /// The changed setting, if the two are the same branch with different settings. Commands then
+    /// The changed settings, if the two are the same branch with different settings. Commands then
     /// go to both, and the changed run always stays the second one.
-    pub variant: Option<Variant>,
+    pub variant: Option<WhatIf>,
 }
 
 impl Comparison {
-    /// Simulates a branch, under the variant if there is one.
-    pub(super) fn of(
+    /// Simulates another branch.
+    pub(super) fn of_branch(tree: &BranchTree, place: Place, is_first: bool) -> Self {
+        Comparison { place, run: SharedRun::play(tree.script(place)), is_first, variant: None }
+    }
+
+    /// Simulates the shown branch under other settings. Its commands keep their times.
+    pub(super) fn of_premise(
         tree: &BranchTree,
         place: Place,
-        is_first: bool,
-        variant: Option<Variant>,
-    ) -> Self {
-        let script = tree.script(place);
-        let run = SharedRun::play(variant.map(|it| it.apply(&script)).unwrap_or(script));
-        Comparison { place, run, is_first, variant }
+        premise: &WhatIf,
+    ) -> Result<Self, String> {
+        let premise =
+            premise.only_settings().ok_or("Under traffic, a replay can only change settings.")?;
+        let mut script = premise.apply(&tree.script(place))?;
+        // The checks that the user's run passes may fail here.
+        script.expect.clear();
+        let run = SharedRun::play(script);
+        Ok(Comparison { place, run, is_first: false, variant: Some(premise) })
     }
 
     /// Gives a variant the command that has been added to the branch at `place`.
     pub(super) fn follow(&mut self, place: Place, at: Moment, command: &Command) {
-        let Some(variant) = self.variant else { return };
+        let Some(premise) = &self.variant else { return };
         self.place = place;
-        if !variant.overrides(command) {
-            self.run = self.run.with_command(at, command.clone());
+        let adapted = premise.adapt(command, &self.run.get().script().setup);
+        if let Some(command) = adapted {
+            self.run = self.run.with_command(at, command);
         }
     }
+}
+
+impl Document {
+    /// Says that the variant lacks a node or a zone which a command names. The two runs then have
+    /// different faults, so their figures cannot be compared.
+    pub(crate) fn missing_in_variant(&self) -> Option<String> {
+        let premise = self.variant()?;
+        let variant = &self.comparison.as_ref()?.run;
+        let own = missing_targets(&self.run);
+        let missing = missing_targets(variant).into_iter().find(|missing| {
+            // A faulty line of the script is refused in both runs.
+            let is_own_known = missing.at.time <= self.run.known_until();
+            is_own_known && own.iter().all(|other| other.why != missing.why)
+        })?;
+        Some(format!(
+            "The run with {} cannot follow “{}”: {}.",
+            premise.name(),
+            text(&missing.command),
+            missing.why
+        ))
+    }
+}
+
+/// A command that was refused, because the run lacks its node or its zone.
+struct MissingTarget {
+    at: Moment,
+    command: String,
+    why: String,
+}
+
+fn missing_targets(run: &SharedRun) -> Vec<MissingTarget> {
+    let commands = &run.index().acts;
+    let run = run.get();
+    let mut all = Vec::new();
+    for record in commands.iter().filter_map(|id| run.trace().get(*id)) {
+        if let TraceEvent::CommandRefused { command, why, .. } = &record.event
+            && let Refused::NoSuchNode(_) | Refused::NoSuchZone(_) | Refused::NoZones = why
+        {
+            all.push(MissingTarget {
+                at: record.moment,
+                command: run.script().setup.print_command(command),
+                why: transcript::refused(why),
+            });
+        }
+    }
+    all
 }

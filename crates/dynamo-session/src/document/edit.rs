@@ -5,13 +5,13 @@ use std::rc::Rc;
 
 use dynamo_core::{Change, Duration, Ring, Strategy};
 use dynamo_explain::steps::notes::Note;
-use dynamo_lab::health::variant::Variant;
 use dynamo_sim::history::{BranchError, BranchTree, Place};
 use dynamo_sim::script::{Line, Trigger};
 use dynamo_sim::{Command, Moment, Script, Time};
 
 use super::comparison::Comparison;
 use super::{Contents, Document, branching, simulate};
+use crate::commands::what_if::WhatIf;
 use crate::document::activity::Activity;
 use crate::selection::look::Look;
 use crate::trace::problems::{refusals, refused};
@@ -48,8 +48,8 @@ pub enum Edit {
     Drop(usize),
     /// Compares the shown run with another branch.
     Compare(Place),
-    /// Compares the shown run with itself under another setting.
-    Vary(Variant),
+    /// Compares the shown run with itself under other settings.
+    Vary(WhatIf),
     /// Swaps two compared branches. A variant is no branch, and stays the second run.
     Swap,
     /// Ends the comparison.
@@ -122,15 +122,11 @@ impl Document {
                 next.forget_dropped_runs();
             }
             Edit::Compare(place) => next.compare(place),
-            Edit::Vary(variant) => {
-                // The parser knows which settings exclude each other.
-                let text = variant.apply(&self.tree.script(self.place)).to_string();
-                let checked = text.parse::<Script>();
-                checked.map_err(|wrong| {
-                    format!("This run is not possible with {}: {}", variant.name(), wrong.expected)
-                })?;
-                next.0.comparison =
-                    Some(Comparison::of(&self.tree, self.place, false, Some(variant)));
+            Edit::Vary(premise) => {
+                next.0.comparison = Some(Comparison::of_premise(&self.tree, self.place, &premise)?);
+                if let Some(why) = next.missing_in_variant() {
+                    return Err(why);
+                }
             }
             Edit::Swap => next.swap(),
             Edit::Part => next.0.comparison = None,
@@ -254,9 +250,11 @@ impl Document {
     fn replace(&mut self, new: BranchTree, shown: Place) {
         let Contents { tree, place, run, comparison, .. } = &mut self.0;
         let has_same_places = new.branches().len() == tree.branches().len();
-        *comparison = comparison.take().and_then(|it| match it.variant {
-            Some(_) => Some(Comparison::of(&new, shown, false, it.variant)),
-            None => has_same_places.then(|| Comparison::of(&new, it.place, it.is_first, None)),
+        *comparison = comparison.take().and_then(|other| match &other.variant {
+            Some(premise) => Comparison::of_premise(&new, shown, premise).ok(),
+            None => {
+                has_same_places.then(|| Comparison::of_branch(&new, other.place, other.is_first))
+            }
         });
         *run = SharedRun::play_beyond(new.script(shown), run.known_until());
         (*tree, *place) = (Rc::new(new), shown);
@@ -265,8 +263,8 @@ impl Document {
     fn show(&mut self, shown: Place) {
         let Contents { tree, place, run, comparison, activity, .. } = &mut self.0;
         (*place, *run) = (shown, simulate(tree.script(shown), Time::ZERO, activity));
-        if let Some(variant) = comparison.as_ref().and_then(|it| it.variant) {
-            *comparison = Some(Comparison::of(tree, shown, false, Some(variant)));
+        if let Some(premise) = comparison.as_ref().and_then(|it| it.variant.as_ref()) {
+            *comparison = Comparison::of_premise(tree, shown, premise).ok();
         }
     }
 
@@ -293,7 +291,7 @@ impl Document {
 
     fn compare(&mut self, place: Place) {
         let is_first = self.row(place) < self.row(self.place);
-        self.0.comparison = Some(Comparison::of(&self.tree, place, is_first, None));
+        self.0.comparison = Some(Comparison::of_branch(&self.tree, place, is_first));
     }
 
     fn swap(&mut self) {

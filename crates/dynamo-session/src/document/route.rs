@@ -2,7 +2,6 @@
 
 use std::rc::Rc;
 
-use dynamo_lab::health::variant::Variant;
 use dynamo_lab::tune::Inputs;
 use dynamo_sim::history::link::{BadLink, Link, MAX_CHARACTERS, pack, unpack};
 
@@ -53,16 +52,6 @@ pub fn part<'a>(hash: &'a str, name: &str) -> Option<&'a str> {
 /// The error for a name that is not among the known ones.
 pub(crate) fn unknown(kind: &str, name: &str, known: &[&str]) -> String {
     format!("There is no {kind} “{}”. Choose one of: {}.", text(name), known.join(", "))
-}
-
-/// The value of `compare=`.
-pub(crate) fn variant_name(variant: Variant) -> String {
-    match variant {
-        Variant::Sloppy(is_on) => if is_on { "sloppy" } else { "strict" }.into(),
-        Variant::Handoff(is_on) => if is_on { "handoff" } else { "no-handoff" }.into(),
-        Variant::LastWriteWins(is_on) => if is_on { "lww" } else { "siblings" }.into(),
-        Variant::Quorum(r, w) => format!("r{r}-w{w}"),
-    }
 }
 
 impl Route {

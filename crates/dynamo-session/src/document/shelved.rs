@@ -2,7 +2,6 @@
 
 use std::rc::Rc;
 
-use dynamo_lab::health::variant::Variant;
 use dynamo_sim::Time;
 use dynamo_sim::history::{BranchTree, Place};
 
@@ -11,10 +10,11 @@ use super::labels::Labelling;
 use super::step_ids::StepIds;
 use super::unapplied::Unapplied;
 use super::{Contents, Document, Identity, simulate};
+use crate::commands::what_if::WhatIf;
 use crate::document::activity::Activity;
 
 /// A document that is put aside. Of its run, it keeps the time up to which that was simulated.
-pub(crate) type Shelved = Contents<Time, (Place, bool, Option<Variant>)>;
+pub(crate) type Shelved = Contents<Time, (Place, bool, Option<WhatIf>)>;
 
 impl Shelved {
     /// The user's own run as it was stored, which is not simulated until it is restored.
@@ -55,9 +55,9 @@ impl Shelved {
             unapplied,
         } = self.clone();
         let run = simulate(tree.script(place), run, &activity);
-        let comparison = comparison.map(|(other, is_first, variant)| match variant {
-            None => Comparison::of(&tree, other, is_first, None),
-            Some(_) => Comparison::of(&tree, place, is_first, variant),
+        let comparison = comparison.and_then(|(other, is_first, variant)| match variant {
+            None => Some(Comparison::of_branch(&tree, other, is_first)),
+            Some(premise) => Comparison::of_premise(&tree, place, &premise).ok(),
         });
         let document = Document(Contents {
             tree,

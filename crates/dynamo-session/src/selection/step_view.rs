@@ -1,10 +1,10 @@
 //! What a lesson's step asks the live views and the health chart to show.
 
 use dynamo_core::Versioning;
-use dynamo_lab::health::variant::Variant;
 use dynamo_lessons::{Act, Lesson, Tab, ViewOption};
 use dynamo_sim::{Command, Script, Setup};
 
+use crate::commands::what_if::WhatIf;
 use crate::selection::Mode;
 use crate::selection::look::Look;
 
@@ -58,7 +58,7 @@ pub struct StepView {
     /// Workloads that only the health chart's run has, so that they do not disturb other steps.
     pub traffic: Vec<Command>,
     /// The setting of a second run with that traffic.
-    pub variant: Option<Variant>,
+    pub variant: Option<WhatIf>,
     /// Whether a script with a workload is shown without its health chart.
     pub hides_health: bool,
     /// Whether the view takes the stage, with the ring as an inset.
@@ -94,7 +94,8 @@ impl StepView {
                 ViewOption::Mode(named) => mode = Some(named),
                 ViewOption::Clocks(ref clocks) => it.clocks = Some(clocks.clone()),
                 ViewOption::CompareQuorum { is_sloppy } => {
-                    it.variant = Some(Variant::Sloppy(is_sloppy))
+                    let mode = if is_sloppy { "sloppy" } else { "strict" };
+                    it.variant = Some(WhatIf::setting("mode", mode));
                 }
                 ViewOption::CompareVersions { versions, entries } => {
                     it.scheme = Some(Scheme { versions, entries })

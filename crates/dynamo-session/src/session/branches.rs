@@ -1,10 +1,10 @@
 //! Switches between branches, edits them, and compares two runs.
 
-use dynamo_lab::health::variant::Variant;
 use dynamo_sim::Moment;
 use dynamo_sim::history::Place;
 
 use super::Session;
+use crate::commands::what_if::WhatIf;
 use crate::document::Edit;
 use crate::words;
 
@@ -23,8 +23,8 @@ pub enum Branching {
     Drop(usize),
     /// Compares the shown run with another one of the tree.
     Compare(Place),
-    /// Compares the shown run with itself under another setting.
-    Vary(Variant),
+    /// Compares the shown run with itself under other settings, on one clock.
+    Vary(WhatIf),
     /// Swaps the two runs, so that commands go to the other one.
     Swap,
     /// Ends the comparison. The run that commands go to stays.
@@ -43,7 +43,7 @@ impl Session {
             Branching::Rename(index, name) => self.rename(index, name)?,
             Branching::Drop(index) => self.drop_branch(index),
             Branching::Compare(place) => self.compare(place),
-            Branching::Vary(variant) => self.vary(variant)?,
+            Branching::Vary(premise) => self.vary(premise)?,
             Branching::Swap => self.swap(),
             Branching::Part => self.change(Edit::Part),
         }
@@ -109,8 +109,26 @@ impl Session {
         }
     }
 
-    pub(super) fn vary(&mut self, variant: Variant) -> Result<(), String> {
+    pub(super) fn vary(&mut self, premise: WhatIf) -> Result<(), String> {
         self.close_why();
-        self.document_mut().apply(Edit::Vary(variant))
+        self.document_mut().apply(Edit::Vary(premise))
+    }
+
+    /// Ends a comparison whose second run cannot have the user's commands any more, and says why.
+    pub(super) fn follow_comparison(&mut self, before: &Session) {
+        let reason = self.document.missing_in_variant().or_else(|| self.misfit_of(before));
+        if let Some(reason) = reason {
+            self.change(Edit::Part);
+            self.say(format!("The comparison has ended. {reason}"), false);
+        }
+    }
+
+    /// Why a change of the script has dropped the comparison that `before` had.
+    fn misfit_of(&self, before: &Session) -> Option<String> {
+        let premise = before.document.variant()?;
+        if self.document.comparison.is_some() || self.document.opened != before.document.opened {
+            return None;
+        }
+        premise.apply(self.document.run.get().script()).err()
     }
 }

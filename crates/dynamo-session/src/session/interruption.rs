@@ -8,6 +8,7 @@ use dynamo_sim::history::{Bookmark, Saved};
 use super::presentation::{Lecture, LeftSlide};
 use super::{Action, Layer, Presenting, Select, Session, Stored};
 use crate::course::lecture::{self, Presenter};
+use crate::document::Edit;
 use crate::document::activity::Activity;
 use crate::document::file::extensible;
 use crate::selection::panel::Panel;
@@ -67,9 +68,13 @@ impl Session {
         let script = lecture::script_until(&self.document.run, self.playhead());
         let bookmark = Some(Bookmark { pick: None, ..self.bookmark() });
         let labelling = self.document.labelling();
+        let variant = self.document.variant().cloned();
         self.end_lecture();
         self.open(Saved { bookmark, ..extensible(script) }, Activity::Opened);
         self.document_mut().name_versions_like(&labelling);
+        if let Some(premise) = variant {
+            self.change(Edit::Vary(premise));
+        }
         self.selection_mut().show(slide.selection.look());
         self.parts.notice = None;
         let left = LeftSlide {

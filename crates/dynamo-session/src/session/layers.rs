@@ -238,7 +238,7 @@ impl Session {
     }
 
     fn reopen_replay(&mut self, premise: WhatIf, turn: Option<usize>) -> Option<()> {
-        // Under traffic, a premise would edit the document.
+        // Under traffic, a comparison is no layer, and a link has `compare=` for it.
         if has_workload(self.document.run.get().script()) {
             return None;
         }

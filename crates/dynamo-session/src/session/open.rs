@@ -11,6 +11,7 @@ use dynamo_sim::{Moment, Script, Setup};
 
 use super::presentation::Presentation;
 use super::{Action, Jump, Parts, Pending, Session, Stored, User};
+use crate::commands::what_if::WhatIf;
 use crate::course::outdated;
 use crate::course::study::Study;
 use crate::document::activity::Activity;
@@ -268,7 +269,12 @@ impl Session {
 
     /// Gives an example the comparison, the view and the start that it is about.
     fn stage(&mut self, staging: Staging, has_bookmark: bool) {
-        staging.variant.into_iter().for_each(|it| self.change(Edit::Vary(it)));
+        // An edited copy may have that setting itself.
+        if let Some(premise) = staging.variant.and_then(WhatIf::named)
+            && premise.differs_from(self.document.tree.trunk())
+        {
+            self.change(Edit::Vary(premise));
+        }
         let selection = self.selection_mut();
         // A link's bookmark keeps its selection, whatever the mode.
         (selection.mode, selection.tool) = (staging.look.mode, None);

@@ -3,9 +3,8 @@
 //! Whatever draws a run or looks up an `EventId` asks here. Whatever changes, stores or grades a run
 //! uses `document.run`, which is always the user's. A link is an exception: it opens what is on screen.
 
-use dynamo_lab::health::variant::Variant;
-
 use super::Session;
+use crate::commands::what_if::WhatIf;
 use crate::document::Comparison;
 use crate::selection::why::Side;
 use crate::trace::shared::SharedRun;
@@ -17,7 +16,7 @@ impl Session {
     }
 
     /// The variant, if its run is the pictured one.
-    pub fn pictured_variant(&self) -> Option<Variant> {
+    pub fn pictured_variant(&self) -> Option<&WhatIf> {
         self.document.variant().filter(|_| self.selection.side() == Side::Variant)
     }
 

@@ -5,8 +5,6 @@ use std::rc::Rc;
 use dynamo_analysis::account::Origin;
 use dynamo_analysis::causality::Question;
 use dynamo_analysis::overview::Mode;
-use dynamo_core::RequestId;
-use dynamo_lab::health::variant::Variant;
 use dynamo_sim::history::{BranchTree, Saved};
 use dynamo_sim::trace::loads::has_workload;
 use dynamo_sim::{Moment, View};
@@ -14,7 +12,9 @@ use dynamo_sim::{Moment, View};
 use super::{Action, Explain, Layer, Playback, Select, Session};
 use crate::commands::what_if::choices::Choice;
 use crate::commands::what_if::{Offer, WhatIf};
+use crate::document::Edit;
 use crate::document::replay::{OpenReplay, Outcomes, ReplayVerdict, Replayed};
+use crate::selection::tool::Tool;
 use crate::trace::order::{self, Way};
 
 /// What a replay cannot do for the user.
@@ -25,8 +25,8 @@ const ON_A_COPY: &str = "This continues on a copy. The original is under Tools, 
 /// A step of asking "What if?".
 #[derive(Clone, Debug)]
 pub enum Replaying {
-    /// Opens the replay, which is empty until it is simulated. Under traffic it compares the runs
-    /// on one clock, or reopens the run with a setting that has no variant.
+    /// Opens the replay, which is empty until it is simulated. Under traffic it plays beside the
+    /// user's run, on one clock.
     Open(WhatIf),
     /// Simulates it, and shows the request that it is about, or else its first difference.
     Simulate,
@@ -34,7 +34,7 @@ pub enum Replaying {
     Turn(Way),
     /// Returns to the user's run.
     Close,
-    /// Continues from the replay.
+    /// Continues from the replay, which replaces the user's run.
     Adopt,
     /// Switches last write wins. Stored versions cannot be converted, so that needs a replay.
     LastWriteWins(bool),
@@ -74,7 +74,8 @@ impl Session {
                 }
             }
             Replaying::Close => self.pending.replay = None,
-            Replaying::Adopt => self.adopt_replay(),
+            Replaying::Adopt if self.replay().is_some() => self.adopt_replay(),
+            Replaying::Adopt => self.adopt_variant()?,
             Replaying::LastWriteWins(is_on) => self.switch_last_write_wins(is_on)?,
         }
         Ok(())
@@ -115,14 +116,7 @@ impl Session {
         self.require_shortcuts()?;
         // Traffic has no turns, so its two runs share a clock.
         if has_workload(self.document.run.get().script()) {
-            return match premise.variant {
-                Some(variant) => self.compare_traffic(variant, premise.request),
-                // Reopening would remove the fault from the user's own run.
-                None if !premise.faults().is_empty() => {
-                    Err("Under traffic, a replay can only change a setting.".into())
-                }
-                None => self.reopen_with(&premise),
-            };
+            return self.compare_traffic(premise);
         }
         if !self.is_open(Layer::Why) {
             self.skip_to_result();
@@ -132,14 +126,16 @@ impl Session {
         Ok(())
     }
 
-    /// Plays the request in question again on two rings, and says how it ends.
-    fn compare_traffic(
-        &mut self,
-        variant: Variant,
-        request: Option<RequestId>,
-    ) -> Result<(), String> {
+    /// Shows both runs. If the premise is about a request, plays that again and says how it ends.
+    fn compare_traffic(&mut self, premise: WhatIf) -> Result<(), String> {
+        if premise.faults().is_empty() && !premise.differs_from(self.document.run.get().script()) {
+            return Err("Your run has these settings already. Change one to compare.".into());
+        }
+        let request = premise.request;
         let view = self.document.run.get().view_at(Moment::end_of(self.document.run.known_until()));
-        self.vary(variant)?;
+        self.vary(premise)?;
+        // The form covers the totals, and on a phone the chart too.
+        self.selection_mut().tool.take_if(|tool| *tool == Tool::Settings);
         let Some(state) = request.and_then(|id| view.requests.get(&id)) else { return Ok(()) };
         let Some(comparison) = &self.document.comparison else { return Ok(()) };
         let id = state.started.request;
@@ -178,11 +174,39 @@ impl Session {
         self.selection_mut().tool = None;
     }
 
+    /// Replaces the run with the variant beside it.
+    fn adopt_variant(&mut self) -> Result<(), String> {
+        let Some(premise) = self.document.variant().cloned() else { return Ok(()) };
+        self.require_shortcuts()?;
+        self.close_why();
+        self.checkpoint();
+        // Every branch would get the new setup, and with it other results.
+        let needs_copy = !self.document.tree.branches().is_empty();
+        if needs_copy {
+            self.detach();
+        }
+        self.without_undo(|session| session.reopen_with(&premise))?;
+        // An example opens with a comparison of its own.
+        self.change(Edit::Part);
+        if needs_copy {
+            self.say(ON_A_COPY.into(), false);
+        } else if self.notice.is_none() {
+            self.say_briefly(format!("Your run now has {}.", premise.name()));
+        }
+        Ok(())
+    }
+
     fn switch_last_write_wins(&mut self, is_on: bool) -> Result<(), String> {
         let script = self.document.run.get().script().clone();
-        let premise = WhatIf::of_variant(Variant::LastWriteWins(is_on), &script);
-        if has_workload(&script) || self.document.study().is_some() {
-            // Traffic has no turns to compare, and a lesson would grade an adopted replay.
+        let premise = WhatIf::last_write_wins(is_on);
+        if has_workload(&script) {
+            self.open_replay(premise)?;
+            // The switch stays as it was, and would seem to be dead.
+            self.say_briefly("Stored versions cannot be converted, so this is a replay.".into());
+            return Ok(());
+        }
+        if self.document.study().is_some() {
+            // A lesson would grade an adopted replay.
             self.reopen_with(&premise)?;
         } else {
             self.close_why();

@@ -4,7 +4,6 @@ use std::rc::Rc;
 
 use dynamo_analysis::causality::Question;
 use dynamo_check::audit::health::ClientOutcome;
-use dynamo_lab::health::variant::Variant;
 use dynamo_lab::health::{Interval, Timeline, interval_for};
 use dynamo_sim::script::{Trigger, Workload};
 use dynamo_sim::trace::EventId;
@@ -36,10 +35,6 @@ pub struct Report {
     pub runs: Vec<(String, Timeline)>,
     /// The end of the time axis.
     pub end: Time,
-    /// The settings that the run can be compared under.
-    pub variants: Vec<Variant>,
-    /// The chosen one.
-    pub variant: Option<Variant>,
     /// Whether a lesson added the traffic for the chart only, so that the ring shows none of it.
     pub is_added: bool,
     /// The index of the run that the ring shows.
@@ -106,8 +101,6 @@ impl Report {
         until: Time,
         end: Time,
     ) -> Self {
-        let script = document.run.get().script().clone();
-        let variant = document.variant();
         let name = |index: usize| match (document.variant_names(), &document.comparison) {
             (Some(names), _) => names[index].clone(),
             (None, Some(other)) if index != shown => words::run_name(&document.tree, other.place),
@@ -121,9 +114,7 @@ impl Report {
             (name(index), timeline)
         };
         let runs = of.iter().enumerate().map(timeline).collect();
-        let mut variants = Variant::all(&script);
-        variants.extend(variant.filter(|it| !variants.contains(it)));
-        Report { runs, end, variants, variant, is_added: false, shown, of }
+        Report { runs, end, is_added: false, shown, of }
     }
 
     /// The report of a lesson's script with the traffic that a step adds, if it adds any.
@@ -149,9 +140,14 @@ impl Report {
             script.insert(Moment::default(), workload.clone());
         }
         script.until = Some(end);
-        let own = step.variant.and_then(|it| it.in_script(&script));
-        let other = step.variant.map(|it| (it.name(), it.apply(&script)));
-        let first = (own.map_or("this run".into(), Variant::name), script);
+        let mut own_name = "this run".to_string();
+        let mut other = None;
+        if let Some(premise) = &step.variant {
+            let [own, replayed] = premise.run_names(&script);
+            own_name = own;
+            other = premise.apply(&script).ok().map(|script| (replayed, script));
+        }
+        let first = (own_name, script);
         let (mut runs, mut of) = (Vec::new(), Vec::new());
         for (name, script) in [first].into_iter().chain(other) {
             let run = SharedRun::play(script);
@@ -161,15 +157,7 @@ impl Report {
             runs.push((name, timeline));
             of.push(run);
         }
-        Some(Report {
-            runs,
-            end,
-            variants: Vec::new(),
-            variant: None,
-            is_added: true,
-            shown: 0,
-            of,
-        })
+        Some(Report { runs, end, is_added: true, shown: 0, of })
     }
 
     /// The totals of the shown run, and the latencies of its requests that did not fail, in

@@ -3,7 +3,6 @@
 
 use dynamo_analysis::overview::Mode;
 use dynamo_core::wire;
-use dynamo_lab::health::variant::Variant;
 use dynamo_lessons::Tab;
 use dynamo_sim::{Script, Time};
 
@@ -37,7 +36,7 @@ macro_rules! famous {
 pub(crate) const SLOPPY_AGAINST_STRICT: Example = Example {
     name: "sloppy-against-strict",
     script: include_str!("examples/sloppy-against-strict.txt"),
-    staging: Some(Staging { variant: Some(Variant::Sloppy(false)), ..ALL_KEYS }),
+    staging: Some(Staging { variant: Some("strict"), ..ALL_KEYS }),
 };
 
 /// Anti-entropy with enough keys for a Merkle tree to save something.
@@ -173,8 +172,8 @@ const VARIATIONS: [(&str, Example); 5] = [
 /// chart, because its comparison or view needs the room.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Staging {
-    /// The setting of a second run beside it.
-    pub variant: Option<Variant>,
+    /// The setting of a second run beside it, as `compare=` names it.
+    pub variant: Option<&'static str>,
     /// How it is shown at first.
     pub look: Look,
     /// The time at which it opens.

@@ -12,6 +12,7 @@ use std::rc::Rc;
 
 use dynamo_core::Key;
 use dynamo_session::address;
+use dynamo_session::commands::what_if::WhatIf;
 use dynamo_session::session::{Action, Clock, Navigate, Session, UserInput};
 use dynamo_session::shown::Shown;
 use dynamo_session::shown::ring_data::RingData;
@@ -42,6 +43,11 @@ pub fn cluster(fields: &str) -> Session {
 /// A script, opened at its start.
 pub fn opened(script: &str) -> Session {
     Session::default().reduce(Navigate::Open(Box::new(script.parse().expect(script))))
+}
+
+/// The settings that `compare=` has this name for.
+pub fn compared_with(name: &str) -> WhatIf {
+    WhatIf::named(name).expect(name)
 }
 
 /// What the page does for the hash of an address.

@@ -2,7 +2,6 @@
 
 use dynamo_analysis::causality::Question;
 use dynamo_explain::walkthrough::sources;
-use dynamo_lab::health::variant::Variant;
 use dynamo_session::address::options::{Screen, with_options};
 use dynamo_session::address::repair::Repaired;
 use dynamo_session::address::{embedded_fragment, left_out};
@@ -12,7 +11,7 @@ use dynamo_sim::{Moment, Time};
 
 use super::clicks::results;
 use super::{assert_same_picture, followed, link, loaded, reloaded};
-use crate::integration::driver::{asked, clicked, opened, script};
+use crate::integration::driver::{asked, clicked, compared_with, opened, script};
 
 fn asking_why(session: &Session) -> Session {
     let (result, _) = *results(session).last().expect("a result");
@@ -69,13 +68,13 @@ fn an_explanation_of_a_large_run_opens_once_that_is_loaded() {
 #[test]
 fn an_explanation_of_the_second_run_of_a_comparison_comes_back() {
     let compared =
-        traffic("clients=1 rate=5 keys=2", 2).reduce(Branching::Vary(Variant::Quorum(1, 1)));
+        traffic("clients=1 rate=5 keys=2", 2).reduce(Branching::Vary(compared_with("r1-w1")));
     let other = compared.document.comparison.clone().expect("a second run").run;
     let is_result = |id: &_| sources::result(&other.get(), &Question::Event(*id)).is_some();
     let result = (0..).map(dynamo_sim::trace::EventId).find(is_result).expect("a result");
     let why = compared.reduce(Explain::WhyInOther(result)).reduce(Explain::Step(2));
     let again = reloaded(&why);
-    assert_eq!(again.pictured_variant(), Some(Variant::Quorum(1, 1)));
+    assert_eq!(again.pictured_variant(), Some(&compared_with("r1-w1")));
     for (way, again) in [("a reload", again), ("the link", followed(&link(&why)))] {
         assert_eq!((again.playhead(), again.layers()), (why.playhead(), vec![Layer::Why]), "{way}");
         let [step, expected] = [&again, &why].map(|it| it.selection.why.clone().map(|it| it.step));

@@ -2,12 +2,13 @@
 
 use dynamo_analysis::overview::Mode;
 use dynamo_analysis::replicas::merged;
-use dynamo_lab::health::variant::Variant;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::session::{Action, Branching, Clock, Navigate, Playback, Select, Session};
 use dynamo_session::shown::health::Report;
 use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::{Moment, Time};
+
+use crate::integration::driver::compared_with;
 
 fn act(session: &Session, command: &str) -> Session {
     session.reduce(Action::in_turn(command.parse::<dynamo_sim::Command>().expect("a command")))
@@ -107,7 +108,7 @@ fn default_traffic_lasts_five_minutes_and_says_when_it_reaches_the_limit() {
 
 #[test]
 fn the_same_run_with_a_strict_quorum_gets_the_same_traffic_and_faults() {
-    let session = watched(switched_on(), 6).reduce(Branching::Vary(Variant::Sloppy(false)));
+    let session = watched(switched_on(), 6).reduce(Branching::Vary(compared_with("strict")));
     let session = watched(session.reduce(Action::in_turn(Preset::Partition)), 5);
     let both = report(&session);
     let [(sloppy, one), (strict, other)] = &both.runs[..] else { panic!("two runs") };
@@ -130,7 +131,7 @@ fn the_same_run_with_a_strict_quorum_gets_the_same_traffic_and_faults() {
     assert_eq!(scripts[0], healed.document.tree.script(healed.document.place));
     assert_eq!(
         scripts[1].without_comments(),
-        Variant::Sloppy(false).apply(&scripts[0]).without_comments()
+        compared_with("strict").apply(&scripts[0]).expect("a script").without_comments()
     );
-    assert_eq!(report(&healed.reduce(Action::Undo)).variant, Some(Variant::Sloppy(false)));
+    assert_eq!(healed.reduce(Action::Undo).document.variant(), Some(&compared_with("strict")));
 }

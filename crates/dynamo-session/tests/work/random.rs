@@ -5,9 +5,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use dynamo_lab::health::variant::Variant;
 use dynamo_lab::risks::Risk;
-use dynamo_session::commands::what_if::WhatIf;
 use dynamo_session::course::lecture::Presenter;
 use dynamo_session::course::study::Reader;
 use dynamo_session::session::{
@@ -22,6 +20,7 @@ use dynamo_sim::randomness::Seed;
 
 use super::browser::{Tab, show_me};
 use super::edits::{Version, assert_effect, edit, of_file, seen};
+use crate::integration::driver::compared_with;
 
 fn is_authored(version: &Version) -> bool {
     version.values().any(|it| it.contains("Text"))
@@ -31,10 +30,7 @@ fn is_authored(version: &Version) -> bool {
 fn demonstration(session: &Session, below: &mut dyn FnMut(usize) -> usize) -> Option<Action> {
     let risks = Risk::QUESTIONS.concat();
     Some(match below(8) {
-        0 => {
-            let script = session.document.run.get().script().clone();
-            Replaying::Open(WhatIf::of_variant(Variant::Sloppy(false), &script)).into()
-        }
+        0 => Replaying::Open(compared_with("strict")).into(),
         1 => Action::Navigate(Navigate::PlayExample(SLOPPY_AGAINST_STRICT)),
         2 => Action::Read(Reader::GivesUp),
         _ => show_me(session, risks[below(risks.len())])?,

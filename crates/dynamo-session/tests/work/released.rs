@@ -1,6 +1,5 @@
 //! The reminders and comparisons that released versions stored or shared.
 
-use dynamo_lab::health::variant::Variant;
 use dynamo_session::address::options::with_options;
 use dynamo_session::session::{Branching, Session};
 use dynamo_session::storage::library::{Scope, Storage};
@@ -43,21 +42,22 @@ fn links_compare_their_run_with_each_kind_of_variant() {
             with_options(Tab::first().follow(hash).session.clone(), hash).document.clone();
         let script = Link::read(hash).unwrap().unwrap().script;
         let other = document.comparison.as_ref().expect("a comparison");
-        let variant = other.variant.expect("a variant");
+        let variant = document.variant().expect("a variant");
         assert_eq!(*document.run.get().script(), script);
         assert_eq!(other.run.get().script().lines, script.lines);
-        variant.in_script(other.run.get().script()).expect("a setting")
+        assert!(variant.differs_from(&script) && !variant.differs_from(other.run.get().script()));
+        variant.name()
     };
     assert_eq!(
         sample("73df82c/compare-links.txt").text.lines().map(compared).collect::<Vec<_>>(),
         [
-            Variant::Sloppy(true),
-            Variant::Handoff(true),
-            Variant::LastWriteWins(false),
-            Variant::Sloppy(false),
-            Variant::Handoff(false),
-            Variant::LastWriteWins(true),
-            Variant::Quorum(1, 3)
+            "sloppy quorum",
+            "hinted handoff",
+            "siblings",
+            "strict quorum",
+            "no hinted handoff",
+            "last write wins",
+            "R = 1, W = 3"
         ]
     );
 }

@@ -45,8 +45,7 @@ impl Layers {
             text.add("why-until", why.until);
             text.add("why-from", why.asked_at);
         }
-        let premise = self.replay.as_ref().map(|premise| format!("1.{}", pack(&premise.print())));
-        text.add("replay", premise);
+        text.add("replay", self.replay.as_ref().map(WhatIf::packed));
         text.add("turn", self.turn.map(|turn| turn + 1));
     }
 
@@ -59,7 +58,7 @@ impl Layers {
             "inspector" => self.inspector = Some(PickName::new(value)?),
             "why" => self.why.get_or_insert_default().request = Some(request_named(value)?),
             "story" => self.why.get_or_insert_default().story = Some(parse_question(value)?),
-            "replay" => self.replay = Some(WhatIf::parse(&unpacked(value.strip_prefix("1.")?)?)?),
+            "replay" => self.replay = Some(WhatIf::unpack(value)?),
             "turn" => self.turn = Some(index(value)?),
             _ if name.starts_with("why-") => {
                 // Without a subject, which comes first, these describe nothing.

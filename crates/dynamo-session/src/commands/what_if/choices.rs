@@ -1,8 +1,6 @@
 //! The other settings under which a request can be replayed. Listing them simulates nothing.
 
-use dynamo_core::quorum::Quorum;
 use dynamo_core::{Change, RequestId, Strictness, Versioning};
-use dynamo_lab::health::variant::Variant;
 use dynamo_sim::script::Setting;
 use dynamo_sim::trace::Access;
 use dynamo_sim::trace::loads::has_workload;
@@ -115,14 +113,9 @@ impl Conditions {
         }
         let mut premise = self.premise(alternative);
         premise.request = Some(self.request);
-        let is_possible = match (has_workload(&self.script), premise.variant) {
-            (false, _) => premise.apply(&self.script).is_ok(),
-            // The parser knows which settings exclude each other.
-            (true, Some(variant)) => {
-                variant.apply(&self.script).to_string().parse::<Script>().is_ok()
-            }
-            (true, None) => false,
-        };
+        // The two runs of traffic are named by their settings, which one request does not change.
+        let is_comparable = !premise.is_option || !has_workload(&self.script);
+        let is_possible = is_comparable && premise.apply(&self.script).is_ok();
         let (subject, value) = words(alternative);
         let clause = match (alternative, self.strictness) {
             // That quorum is sloppy already.
@@ -152,38 +145,33 @@ impl Conditions {
 
     fn premise(&self, alternative: Alternative) -> WhatIf {
         let (_, value) = words(alternative);
-        let (name, variant) = match alternative {
-            Alternative::R(_) => ("r", None),
-            Alternative::W(_) => ("w", None),
-            Alternative::N(_) => ("n", None),
-            Alternative::Sloppy(is_on) => ("mode", Some(Variant::Sloppy(is_on))),
-            Alternative::LastWriteWins(is_on) => ("versions", Some(Variant::LastWriteWins(is_on))),
-            Alternative::ReadRepair(_) => ("read-repair", None),
-            Alternative::Handoff(is_on) => ("hinted-handoff", Some(Variant::Handoff(is_on))),
-            Alternative::NoGrace => ("gc-grace", None),
+        let name = match alternative {
+            Alternative::R(_) => "r",
+            Alternative::W(_) => "w",
+            Alternative::N(_) => "n",
+            Alternative::Sloppy(_) => "mode",
+            Alternative::LastWriteWins(is_on) => return WhatIf::last_write_wins(is_on),
+            Alternative::ReadRepair(_) => "read-repair",
+            Alternative::Handoff(_) => "hinted-handoff",
+            Alternative::NoGrace => "gc-grace",
         };
-        let premise = WhatIf::new(vec![(name, value)]);
-        let (_, cluster_r, cluster_w) = self.view.quorum().into();
-        match (alternative, variant) {
+        let premise = WhatIf::setting(name, &value);
+        match alternative {
             _ if option_of(&self.script, self.request, name).is_some() => {
                 WhatIf { is_option: true, ..premise }
             }
-            (Alternative::R(r), _) => self.with_room_for(r, premise, (r, cluster_w)),
-            (Alternative::W(w), _) => self.with_room_for(w, premise, (cluster_r, w)),
-            (_, Some(variant)) => WhatIf::of_variant(variant, &self.script),
-            (_, None) => premise,
+            Alternative::R(needed) | Alternative::W(needed) => self.with_room_for(needed, premise),
+            _ => premise,
         }
     }
 
     /// Completes the premise of an R or a W. If N is ever below the `needed` number, the request's
-    /// N holds from the start. That has no variant, so traffic does not offer it.
-    fn with_room_for(&self, needed: u8, mut premise: WhatIf, (r, w): (u8, u8)) -> WhatIf {
+    /// N holds from the start.
+    fn with_room_for(&self, needed: u8, mut premise: WhatIf) -> WhatIf {
         let first = self.script.setup.quorum.n();
         let lowers_n = |command: &Command| matches!(command, Command::Membership { change: Change::Replicas(n), .. } if *n < needed);
         if needed > first || self.script.lines.iter().any(|line| lowers_n(&line.command)) {
             premise.fields.insert(0, ("n", self.quorum.0.to_string()));
-        } else if Quorum::new(first, r, w).is_ok() {
-            premise.variant = Some(Variant::Quorum(r, w));
         }
         premise
     }

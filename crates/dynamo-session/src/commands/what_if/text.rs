@@ -6,16 +6,60 @@
 //! request c1.2
 //! ```
 
-use dynamo_sim::script::{FIELDS, SettingSpec};
+use dynamo_sim::history::link::{pack, unpack};
+use dynamo_sim::script::{FIELDS, MAX_TEXT_BYTES, SettingSpec};
 
 use super::WhatIf;
 use crate::trace::asked::request_named;
 
+/// The settings that `compare=` has a word for: that word, the setting and its value.
+pub(crate) const WORDS: [(&str, &str, &str); 7] = [
+    ("sloppy", "mode", "sloppy"),
+    ("strict", "mode", "strict"),
+    ("local", "mode", "local-quorum"),
+    ("handoff", "hinted-handoff", "on"),
+    ("no-handoff", "hinted-handoff", "off"),
+    ("lww", "versions", "lww"),
+    ("siblings", "versions", "dotted"),
+];
+
 impl WhatIf {
+    /// The value of `replay=`.
+    pub(crate) fn packed(&self) -> String {
+        format!("1.{}", pack(&self.print()))
+    }
+
+    /// Reads that value.
+    pub(crate) fn unpack(packed: &str) -> Option<WhatIf> {
+        WhatIf::parse(&unpack(packed.strip_prefix("1.")?, MAX_TEXT_BYTES).ok()?)
+    }
+
+    /// The value of `compare=`: a word, R and W as in `r1-w3`, or else the packed text.
+    pub(crate) fn link_name(&self) -> String {
+        if let [("r", r), ("w", w)] = &self.fields[..]
+            && let name = format!("r{r}-w{w}")
+            && WhatIf::named(&name).is_some()
+        {
+            return name;
+        }
+        let word = WORDS.iter().find(|(_, name, value)| *self == WhatIf::setting(name, value));
+        word.map_or_else(|| self.packed(), |(word, ..)| word.to_string())
+    }
+
+    /// Reads that value.
+    pub fn named(link_name: &str) -> Option<WhatIf> {
+        if let Some((_, name, value)) = WORDS.iter().find(|(word, ..)| *word == link_name) {
+            return Some(WhatIf::setting(name, value));
+        }
+        let Some(sizes) = link_name.strip_prefix('r') else { return WhatIf::unpack(link_name) };
+        let (r, w) = sizes.split_once("-w")?;
+        let number = |text: &str| Some(text.parse::<u8>().ok()?.to_string());
+        Some(WhatIf::new(vec![("r", number(r)?), ("w", number(w)?)]))
+    }
+
     /// The text that [`WhatIf::parse`] reads.
-    pub(crate) fn print(&self) -> String {
-        // Only traffic needs the variant, and traffic has no replay.
-        let WhatIf { fields, faults, variant: _, request, is_option } = self;
+    fn print(&self) -> String {
+        let WhatIf { fields, faults, request, is_option } = self;
         let mut lines = Vec::new();
         lines.extend(fields.iter().map(|(name, value)| format!("set {name} {value}")));
         lines.extend(faults.iter().map(|line| format!("omit {line}")));
@@ -27,7 +71,7 @@ impl WhatIf {
     }
 
     /// Reads such a text. Whether its values suit a script shows only when it is applied.
-    pub(crate) fn parse(text: &str) -> Option<WhatIf> {
+    fn parse(text: &str) -> Option<WhatIf> {
         let mut premise = WhatIf::default();
         for line in text.lines() {
             let (keyword, rest) = line.split_once(' ').unwrap_or((line, ""));

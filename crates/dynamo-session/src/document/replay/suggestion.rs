@@ -51,7 +51,7 @@ impl Document {
         if !has_workload(&script) {
             return Some(self.replayed(premise).ok()?.outcomes());
         }
-        let replay = SharedRun::begin(premise.variant?.apply(&script));
+        let replay = SharedRun::begin(premise.apply(&script).ok()?);
         Some(Outcomes::at([self.run.clone(), replay], until))
     }
 }

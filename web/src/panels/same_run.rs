@@ -1,0 +1,44 @@
+//! "Same run with…": the choice of the settings of a second run under traffic.
+
+use std::rc::Rc;
+
+use dynamo_session::commands::what_if::WhatIf;
+use dynamo_session::document::Document;
+use dynamo_session::session::Branching;
+
+use crate::kit::fields::use_select;
+use crate::kit::prelude::*;
+use crate::state::store::use_dispatch;
+
+#[derive(PartialEq, Properties)]
+pub(crate) struct SameRunProps {
+    pub document: Rc<Document>,
+}
+
+#[component]
+pub(crate) fn SameRun(SameRunProps { document }: &SameRunProps) -> Html {
+    let dispatch = use_dispatch();
+    // Each offer is checked by parsing its script, which is too slow for every second of traffic.
+    let offered = use_memo((document.tree.clone(), document.place), |_| {
+        WhatIf::offered_for(document.run.get().script())
+    });
+    let mut premises = Vec::clone(&offered);
+    // Settings, "What if…" and links can open any other comparison.
+    let chosen = document.variant();
+    premises.extend(chosen.filter(|chosen| !offered.contains(chosen)).cloned());
+    let names: Vec<String> = premises.iter().map(WhatIf::name).collect();
+    let choose = Callback::from(move |name: String| {
+        let premise = premises.iter().find(|premise| premise.name() == name);
+        dispatch.dispatch(premise.cloned().map_or(Branching::Part, Branching::Vary));
+    });
+    let (select, onchange) = use_select(chosen.map(WhatIf::name).unwrap_or_default(), choose);
+    html! {
+        <label class="labelled">
+            { "Same run with…" }
+            <select ref={select} class="input" {onchange}>
+                <option value="">{ "nothing changed" }</option>
+                { for names.iter().map(|name| html! { <option value={name.clone()}>{ name }</option> }) }
+            </select>
+        </label>
+    }
+}
