@@ -164,6 +164,24 @@ journey("a comparison under traffic has an exit", { hash: "#open=sloppy-against-
   await expect(page.locator(".twin-rings")).toHaveCount(0);
 });
 
+journey("under traffic, Replay in Settings compares, Present keeps the chart, and continuing replaces the run", FREE, async ({ page }) => {
+  await openAt(page, "setup textbook\nat 0s workload rate=20 length=2s", 3_000_000);
+  await tool(page, "Settings");
+  await page.locator("#set-n").fill("5");
+  await button(page, "Replay").click();
+  await expect(page.locator(".twin-score h2")).toContainText(["N = 3", "N = 5"]);
+  await expect(page.getByLabel("Same run with…")).toHaveValue("N = 5");
+
+  await page.keyboard.press("p");
+  await expect(page.locator("html[data-presenting] .health-chart")).toBeInViewport();
+  await expect(page.locator(".twin-rings")).toBeVisible();
+  await page.keyboard.press("Escape");
+
+  await button(page, "Continue from the replay").click();
+  await expect(page.locator(".twin-rings")).toHaveCount(0);
+  assert.match(await text(page), / n=5 /);
+});
+
 async function compareTraffic(page) {
   await perform(page, "Partition");
   await page.getByRole("switch", { name: "Traffic" }).click();

@@ -99,6 +99,7 @@ pub(crate) fn Embed(EmbedProps { session, pictured, shown, open }: &EmbedProps) 
         ring: drawing.stage(stage),
         merge: merge_table(session, shown, &regions),
         replay: replay::comparison(session),
+        is_comparing: session.document.comparison.is_some(),
         notice: drawing.notice(),
         actions: actions::actions(situation, layout, row, dispatch),
         chart: drawing.chart(),

@@ -60,6 +60,7 @@ pub(crate) fn Page(PageProps { session, shown, open }: &PageProps) -> Html {
         ring: drawing.ring(),
         merge: merge_table(session, shown, &regions),
         replay: replay::comparison(session),
+        is_comparing: session.document.comparison.is_some(),
         notice: drawing.notice(),
         views: drawing.side(),
         chart: shown

@@ -23,6 +23,8 @@ pub(crate) struct Parts {
     pub actions: Html,
     pub views: Html,
     pub chart: Option<Html>,
+    /// Whether two runs are compared. A presentation then keeps the chart.
+    pub is_comparing: bool,
     pub tools: Html,
     pub card: Html,
     pub time: Html,
@@ -39,7 +41,7 @@ pub(crate) fn shell(regions: &Regions, parts: Parts, class: Classes, node: NodeR
     let chart = parts.chart.filter(|_| regions.is_timed() && !has_tool && !has_card && !is_filled);
     let is_modal = regions.stage == Part::Merge && !regions.is_timed();
     html! {
-        <div class={classes!("page", class)} ref={node} data-stage={name(regions.stage)}
+        <div class={classes!("page", class, parts.is_comparing.then_some("is-comparing"))} ref={node} data-stage={name(regions.stage)}
             data-inset={regions.inset.map(name)} data-panel={regions.panel.map(name)} data-side={regions.side.map(name)}
             data-chart={chart.as_ref().map(|_| "")}>
             { region((!is_modal).then_some("head"), parts.header) }
