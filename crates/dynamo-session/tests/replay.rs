@@ -132,6 +132,14 @@ fn a_replay_opens_at_the_first_result_that_differs() {
 }
 
 #[test]
+fn a_replay_that_lacks_a_node_of_a_command_is_refused() {
+    let refused = replayed(&clicked(&[DOG, "crash n5"]), premise(&[("nodes", "4")]));
+    assert!(refused.replay().is_none());
+    let notice = refused.notice.clone().expect("a notice").text;
+    assert_eq!(notice, "The run with nodes=4 cannot follow “crash n5”: there is no n5.");
+}
+
+#[test]
 fn without_one_it_opens_at_a_refusal_a_disk_or_the_largest_change_of_latency() {
     let refused = replayed(&clicked(&[DOG, "join n6"]), premise(&[("nodes", "6")]));
     assert!(opening(&refused).contains("“add n6” is refused: "), "{}", opening(&refused));

@@ -56,24 +56,27 @@ impl Comparison {
 }
 
 impl Document {
-    /// Says that the variant lacks a node or a zone which a command names. The two runs then have
-    /// different faults, so their figures cannot be compared.
+    /// Says that the variant lacks a node or a zone which a command names.
     pub(crate) fn missing_in_variant(&self) -> Option<String> {
-        let premise = self.variant()?;
-        let variant = &self.comparison.as_ref()?.run;
-        let own = missing_targets(&self.run);
-        let missing = missing_targets(variant).into_iter().find(|missing| {
-            // A faulty line of the script is refused in both runs.
-            let is_own_known = missing.at.time <= self.run.known_until();
-            is_own_known && own.iter().all(|other| other.why != missing.why)
-        })?;
-        Some(format!(
-            "The run with {} cannot follow “{}”: {}.",
-            premise.name(),
-            text(&missing.command),
-            missing.why
-        ))
+        missing_in(&self.comparison.as_ref()?.run, &self.run, self.variant()?)
     }
+}
+
+/// Says that a replay lacks a node or a zone which a command names. It then has other faults than
+/// the user's own run, so the two cannot be compared.
+pub(super) fn missing_in(replay: &SharedRun, own: &SharedRun, premise: &WhatIf) -> Option<String> {
+    let missing_in_own = missing_targets(own);
+    let missing = missing_targets(replay).into_iter().find(|missing| {
+        // A faulty line of the script is refused in both runs.
+        let is_own_known = missing.at.time <= own.known_until();
+        is_own_known && missing_in_own.iter().all(|other| other.why != missing.why)
+    })?;
+    Some(format!(
+        "The run with {} cannot follow “{}”: {}.",
+        premise.name(),
+        text(&missing.command),
+        missing.why
+    ))
 }
 
 /// A command that was refused, because the run lacks its node or its zone.

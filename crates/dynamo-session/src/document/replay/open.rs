@@ -5,6 +5,7 @@ use std::rc::Rc;
 use super::{ReplayVerdict, Replayed};
 use crate::commands::what_if::WhatIf;
 use crate::document::Document;
+use crate::document::comparison::missing_in;
 use crate::trace::order::Way;
 
 /// The replay that is shown in place of the ring.
@@ -28,6 +29,10 @@ impl OpenReplay {
         let replayed = document.replayed(&self.premise)?;
         if replayed.turns.is_empty() {
             return Err("There is nothing to replay yet. Put a key first.".into());
+        }
+        let [own, replay] = &replayed.runs;
+        if let Some(why) = missing_in(replay, own, &self.premise) {
+            return Err(why);
         }
         Ok(OpenReplay::of(replayed))
     }
