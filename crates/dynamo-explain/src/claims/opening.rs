@@ -7,6 +7,8 @@ use dynamo_sim::trace::Trace;
 use super::{Clause, Fragment, Words};
 use crate::phrases::FaultWords;
 
+const NO_FALLBACK: &str = "the ring has no other node to be a fallback";
+
 impl Words<'_> {
     /// Causes and a rule as one sentence, without its full stop. `None` without a cause.
     pub fn opening(self, causes: &[Cause], rule: Option<String>) -> Option<String> {
@@ -89,7 +91,13 @@ impl Words<'_> {
         if claims().any(|claim| *claim == Claim::NoHandoff) {
             return Some("there are no fallbacks without hinted handoff".into());
         }
-        if claims().any(|claim| *claim == Claim::Mode) {
+        let is_strict = self.account.started.strictness == Strictness::Strict;
+        let has_mode = claims().any(|claim| *claim == Claim::Mode);
+        // A sloppy quorum would have failed as well, so the mode is not to blame.
+        if has_mode && is_strict && self.has_only_replicas(trace) {
+            return Some(NO_FALLBACK.into());
+        }
+        if has_mode {
             return Some(match self.account.started.strictness {
                 Strictness::Local => "a local quorum counts only its own zone".into(),
                 Strictness::Primaries(1) => "this quorum needs a primary".into(),
@@ -100,7 +108,13 @@ impl Words<'_> {
             });
         }
         let has_no_fallback = claims().any(|claim| *claim == Claim::AllReplicas);
-        has_no_fallback.then(|| "the ring has no other node to be a fallback".into())
+        has_no_fallback.then(|| NO_FALLBACK.into())
+    }
+
+    /// Whether every member is a primary of the key, so that no fallback exists.
+    fn has_only_replicas(self, trace: &Trace) -> bool {
+        let primaries = self.account.primaries(trace, self.view);
+        self.view.ring.members().iter().all(|member| primaries.contains(&member.node))
     }
 
     /// Says that R or W is N, if it is.
@@ -111,7 +125,9 @@ impl Words<'_> {
         }
         let quorum = format!("{} = {}", self.letter(), started.needed);
         Some(match started.strictness {
-            Strictness::Strict => format!("a strict {quorum} needs every replica"),
+            Strictness::Strict if !self.has_only_replicas(trace) => {
+                format!("a strict {quorum} needs every replica")
+            }
             _ => format!("{quorum} needs a response for every replica"),
         })
     }

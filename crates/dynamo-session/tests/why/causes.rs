@@ -415,6 +415,19 @@ fn the_counts_of_traffic_explain_their_latest_request_and_its_client_shows_that(
 }
 
 #[test]
+fn a_strict_quorum_is_not_blamed_where_no_fallback_exists() {
+    for lines in [
+        "nodes=3 mode=strict / crash n2 n3 / put basket milk via n1",
+        "nodes=3 mode=strict / crash n3 / get basket via n1 r=3",
+    ] {
+        let asked = Asked::of(lines);
+        assert_says(asked.opening(), "down, and the ring has no other node to be a fallback.");
+    }
+    let waited = Asked::of(&format!("nodes=3 {SLOW_PUT}"));
+    assert!(!waited.opening().contains("strict"), "{}", waited.opening());
+}
+
+#[test]
 fn a_node_that_is_down_is_only_that() {
     let down = clicked(&["slow n3 10", "crash n3"]);
     assert_eq!(summary(&down), "n3 is down.");
