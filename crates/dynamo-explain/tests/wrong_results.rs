@@ -77,3 +77,18 @@ fn a_crash_without_which_the_read_is_as_stale_is_not_blamed() {
     );
     assert_says(&text, "n2 and n3 were down during the put. So c1’s get missed B");
 }
+
+#[test]
+fn a_wiped_hint_is_not_said_to_await_its_handoff() {
+    let text = why(
+        "/ put basket milk / cut n1 n4 c1 from n2 n3 n5 c2 / put basket tea / wipe n4 / restart n4 \
+         / c2 get basket",
+    );
+    // A replay without the wipe is as stale, so the wipe is not among the faults.
+    assert_says(
+        &text,
+        "The network was partitioned. So c2’s get missed B: the write had counted a fallback, \
+         which then lost its hint.",
+    );
+    assert_says(&text, "The hint for n2 was lost from the disk of n4.");
+}

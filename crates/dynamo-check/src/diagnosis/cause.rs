@@ -70,7 +70,7 @@ pub enum Cause {
 
     /// This node deleted the put when it ceased to be a replica.
     Dropped { put: RequestId, node: NodeId },
-    /// A fault destroyed the hint for a replica that the get used.
+    /// A fault destroyed the hint for a replica that the get used, or one that counted for the put.
     HintLost { holder: NodeId, owner: NodeId },
     /// Last write wins discarded an acknowledged put, perhaps because of a wrong clock.
     Discarded { put: RequestId, winner: RequestId, skew: Option<Skew> },

@@ -69,7 +69,7 @@ impl Inquiry<'_> {
         let evidence = Evidence::missed(put, get, known);
         self.blame(evidence.map(|it| it.source));
         let Some(shared) = shared else {
-            return match evidence.map(|it| it.reason()) {
+            match evidence.map(|it| it.reason()) {
                 Some(Reason::Overruled(_) | Reason::Replaced(_)) => self.overwritten(put),
                 Some(Reason::Unrecovered(_)) => {
                     if !self.missed_after_loss(put, get, &readers) {
@@ -77,7 +77,8 @@ impl Inquiry<'_> {
                     }
                 }
                 _ => _ = self.cite(put, evidence),
-            };
+            }
+            return self.lost_by_counted_fallbacks(put);
         };
         // The quorums did overlap, so what matters is why this node no longer had the put.
         if self.lost_on_disks(put, Some(shared.node)) {
@@ -96,6 +97,22 @@ impl Inquiry<'_> {
                 matches!(it.reason(), Reason::Missed { gap: Gap::Small(_) | Gap::Zones, .. })
             };
             self.cite(put, evidence.filter(|it| !is_about_overlap(it)));
+        }
+    }
+
+    /// States the hints that the fallbacks in a put's sloppy quorum have lost. The get would have
+    /// missed the put anyway, but they must not seem to be waiting for their handoff.
+    fn lost_by_counted_fallbacks(&mut self, put: RequestId) {
+        if self.causes.iter().find(|cause| cause.explains_anomaly()) != Some(&Cause::Sloppy) {
+            return;
+        }
+        let writers = self.responders(put);
+        for ((holder, store), _) in self.known.losses.taken(put, &self.known.oracle) {
+            if let Store::Hints(owner) = store
+                && writers.iter().any(|writer| writer.node == holder)
+            {
+                self.state(Cause::HintLost { holder, owner });
+            }
         }
     }
 

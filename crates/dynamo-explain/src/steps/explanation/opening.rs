@@ -117,8 +117,10 @@ fn sloppy_quorum(causes: &[Cause]) -> &'static str {
         Cause::Quorums { writers, readers, .. } => Some((writers, readers)),
         _ => None,
     });
+    let has_lost_hint = causes.iter().any(|cause| matches!(cause, Cause::HintLost { .. }));
     match quorums {
         Some((_, readers)) if has_fallback(readers) => READ_OF_FALLBACK,
+        Some(_) if has_lost_hint => "the write had counted a fallback, which then lost its hint",
         Some((writers, _)) if has_fallback(writers) => {
             "the write had counted a fallback, which had not handed off its hint"
         }
