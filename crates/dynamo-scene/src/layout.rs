@@ -26,7 +26,7 @@ use dynamo_core::collections::{Map, map};
 use std::f64::consts::TAU;
 
 use dynamo_core::ring::Position;
-use dynamo_core::{ClientId, NodeId};
+use dynamo_core::{ClientId, NodeId, RequestId};
 use dynamo_sim::View;
 
 use crate::shape::{Point, number, place};
@@ -59,6 +59,8 @@ pub struct Size {
     pub lens: Option<Lens>,
     /// The places that clients keep. Without them, each state of the network places them anew.
     pub seats: Seats,
+    /// The request that is explained. Other requests, keys and clients are then left out.
+    pub explained: Option<RequestId>,
 }
 
 /// What decides the seats of a magnified ring.
@@ -81,7 +83,7 @@ pub fn small_nodes(view: &View, size: Size) -> Vec<NodeId> {
 impl Size {
     /// A picture of one key.
     pub const fn new(width: f64, height: f64) -> Self {
-        Size { width, height, mode: Mode::Key, lens: None, seats: Seats::NONE }
+        Size { width, height, mode: Mode::Key, lens: None, seats: Seats::NONE, explained: None }
     }
 
     /// The SVG attribute `viewBox`.

@@ -280,9 +280,14 @@ impl<'a> Drawing<'a> {
         // In a crowd requests change too often to follow, unless one is selected.
         let is_followed =
             matches!(pick, Some(Pick::Request(_))) || !(is_fast || messages::crowd::is_busy(view));
+        let is_of_other_request = |trail: &Trail| {
+            trail.request.zip(self.size.explained).is_some_and(|(own, explained)| own != explained)
+        };
         let trail = match self.trail.filter(|_| eyes.is_none()) {
             _ if !is_followed || scene.compares_quorums() => &Trail::default(),
-            Some(trail) if trail.is_overtaken(view) => &trail.repairs(),
+            Some(trail) if trail.is_overtaken(view) || is_of_other_request(trail) => {
+                &trail.repairs()
+            }
             Some(trail) => trail,
             None => &Trail::of_view(view, focus, pick, self.trail),
         };

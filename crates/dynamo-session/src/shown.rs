@@ -2,6 +2,7 @@
 
 pub mod cover;
 pub mod exercise;
+mod explained;
 pub mod export;
 mod finished;
 pub mod health;
@@ -197,10 +198,10 @@ impl Shown {
         self.why.as_ref()?.picture(self.view.moment)
     }
 
-    /// The quorums that an explanation or a lesson's step outlines.
+    /// The quorums that a lesson's step outlines, unless an explanation has the ring.
     pub fn quorums(&self) -> Option<Quorums> {
         if self.why.is_some() {
-            return Some(self.reason()?.quorums).filter(|quorums| *quorums != Quorums::default());
+            return None;
         }
         let key = self.focus.as_ref().filter(|_| self.step_view.shows_quorums)?;
         let put = *self.view.minted.get(key)?.last()?;

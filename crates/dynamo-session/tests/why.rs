@@ -3,6 +3,7 @@
 mod causes;
 mod proof;
 mod random;
+mod ring;
 pub mod stories;
 
 use std::rc::Rc;

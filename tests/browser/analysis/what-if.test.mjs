@@ -195,6 +195,16 @@ journey("a phone, which compares traffic in its chart, has that exit too", { ...
   await expect(page.getByLabel("Same run with…")).toHaveValue("");
 });
 
+journey("Why? gives the stage to the run that it explains", { ...FREE, frame: 130 }, async ({ page }) => {
+  await compareTraffic(page);
+  await page.locator("button.twin-count.is-failed").first().click();
+  await expect(page.locator(".twin-rings")).toHaveCount(0);
+  await expect(page.locator(".stage-frame")).toHaveCount(1);
+  await expect(page.locator(".ring-summary")).toHaveAccessibleName(/It shows only one request: c\d/);
+  await page.keyboard.press("Escape");
+  await expect(page.locator(".twin-rings")).toBeVisible();
+});
+
 journey("while traffic plays, the rings have the counts of the totals", { ...FREE, frame: 130 }, async ({ page }) => {
   await compareTraffic(page);
   await expect(page.locator(".totals-table .is-failed small")).toHaveCount(1);

@@ -126,7 +126,8 @@ pub(crate) fn poster(session: &Session, diagrams: Diagrams) -> String {
     let session = if has_time { session.clone() } else { cover::of_session(session) };
     let sight = RingData::of(&session, session.playhead());
     let diagram = session.selection.view.and_then(|view| diagrams(view, &sight, (WIDTH, 360.0)));
-    pair(&session).unwrap_or_else(|| file(&sight, diagram.as_ref()))
+    let both_runs = if session.selection.why.is_none() { pair(&session) } else { None };
+    both_runs.unwrap_or_else(|| file(&sight, diagram.as_ref()))
 }
 
 /// A run beside its variant as one file, each under its name and its counts.

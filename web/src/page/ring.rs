@@ -174,7 +174,10 @@ fn ring(props: &RingProps, is_still: bool, dispatch: Dispatch) -> Html {
     let mut on_command = edit.reform(Action::on_ring);
     let on_cutting = edit.reform(|is_on| Select::Cutting(is_on).into());
     let cutting = session.selection.cutting;
-    if let Some(beside) = shown.comparison.clone() {
+    // An explanation is about one of the runs, and gives it the whole stage.
+    if shown.why.is_none()
+        && let Some(beside) = shown.comparison.clone()
+    {
         return html! { <Rings shown={shown.clone()} {beside} {cutting} {on_cutting} {on_pick} {on_command} /> };
     }
     let mut sight = ring_data::sight(session, shown, *surface, is_animated);

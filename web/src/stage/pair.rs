@@ -75,17 +75,12 @@ pub(crate) fn Rings(props: &RingsProps) -> Html {
             })
         };
         let onclick = Callback::from(move |_: MouseEvent| here());
-        let reason = shown.reason().filter(|_| is_shown);
-        let explained = reason.as_ref().and_then(|reason| reason.request).map(Pick::Request);
-        let quorums = reason.map(|it| it.quorums).filter(|it| *it != Default::default());
         let differences = beside.differences.clone();
         let (run, events) = if is_shown { (&shown.run, shown.events) } else { beside.run() };
         let is_fast = is_animated && session.is_fast();
         let sight = RingData {
             is_animated,
             is_fast,
-            quorums,
-            pick: explained.or_else(|| session.selection.pick.clone()),
             ..RingData::new(run, view, events, &session.selection)
         };
         let why = |outcome| {

@@ -4,6 +4,7 @@ use dynamo_analysis::condition::affected_nodes;
 use dynamo_analysis::overview::Mode;
 use dynamo_analysis::replicas::rows;
 use dynamo_core::NodeId;
+use dynamo_explain::phrases::request_sentence;
 use dynamo_session::shown::Shown;
 use dynamo_session::words::text;
 use dynamo_sim::english;
@@ -20,7 +21,14 @@ pub(crate) fn summary(shown: &Shown) -> String {
     if !view.links.cuts.is_empty() {
         said += &format!(" {}", dynamo_explain::phrases::blocked_links(view));
     }
-    let Some(key) = shown.focus.as_ref().filter(|_| shown.mode == Mode::Key) else {
+    let why = shown.why.as_ref();
+    let explained = why.and_then(|why| why.drawn_request(view, shown.pick.as_ref()));
+    if let Some(request) = explained.and_then(|id| view.requests.get(&id)) {
+        said +=
+            &format!(" It shows only one request: {}", request_sentence(request, shown.names()));
+    }
+    let focus = why.and_then(|why| why.key.as_ref()).or(shown.focus.as_ref());
+    let Some(key) = focus.filter(|_| shown.mode == Mode::Key) else {
         let state = shown.run.caption_in(
             shown.mode,
             view,

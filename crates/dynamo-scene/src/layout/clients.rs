@@ -20,9 +20,22 @@ const GAP: f64 = 5.0;
 const NEAR: f64 = 0.3;
 const LEVELS: [Detail; 8] = [Large, Small, Compact, Letters, Mini, Tiny, Name, Number];
 
+/// The clients in the picture. An explained request has only its own. Before it begins, the picture
+/// is about a fault, and a partition also needs the clients that it separates.
+fn pictured(view: &View, plan: &Plan) -> Vec<ClientId> {
+    let mut clients = network::clients(view);
+    let Some(request) = plan.size.explained else { return clients };
+    let has_begun = view.requests.get(&request).is_some();
+    let is_cut_off = |client: ClientId| {
+        view.links.cuts.iter().any(|(from, to)| [from, to].contains(&client.into()))
+    };
+    clients.retain(|client| *client == request.client || !has_begun && is_cut_off(*client));
+    clients
+}
+
 /// Places the clients that have seats, and tells whether there are any.
 pub(super) fn take_seats(view: &View, plan: &mut Plan) -> bool {
-    let clients = network::clients(view);
+    let clients = pictured(view, plan);
     if clients.len() > FEW {
         return false;
     }
@@ -37,7 +50,7 @@ pub(super) fn take_seats(view: &View, plan: &mut Plan) -> bool {
 
 /// Places the clients that have no place yet, in at most some detail.
 pub(super) fn place(view: &View, plan: &mut Plan, limit: Detail) {
-    let clients = network::clients(view);
+    let clients = pictured(view, plan);
     let most = match clients.len() {
         ..=FEW if plan.detail <= Compact => plan.detail,
         ..=FEW if plan.size.width < 340.0 && plan.size.width.min(plan.size.height) < 280.0 => Mini,

@@ -152,7 +152,9 @@ fn state(scene: &Scene<'_>, board: &Board, node: NodeId, view: &NodeView) -> Str
         parts.push(side_label(scene.plan.sides.side(node) + 1));
     }
     parts.extend(machines::signs(view).into_iter().map(|sign| sign.said));
-    let mut owners: Vec<NodeId> = copies::hints(view).map(|(owner, ..)| owner).collect();
+    let hints =
+        copies::hints(view).filter(|(_, key, _)| scene.has_other_keys() || focus == Some(*key));
+    let mut owners: Vec<NodeId> = hints.map(|(owner, ..)| owner).collect();
     owners.dedup();
     owners.reverse();
     if !owners.is_empty() {
@@ -186,10 +188,11 @@ fn state(scene: &Scene<'_>, board: &Board, node: NodeId, view: &NodeView) -> Str
 
 /// A client and its last request, in words.
 fn client(scene: &Scene<'_>, client: ClientId) -> String {
-    let mut title = match scene.view.requests.last_of(client) {
+    let mut title = match scene.request_of(client) {
         None => format!("{client}: a client"),
-        Some((id, request)) => {
-            let flag = scene.flag(id).map(|it| format!(" ({})", it.label)).unwrap_or_default();
+        Some(request) => {
+            let flag = scene.flag(request.started.request);
+            let flag = flag.map(|it| format!(" ({})", it.label)).unwrap_or_default();
             format!(
                 "{client}: a client. {}",
                 phrases::request_sentence(request, Names::of(scene.view)) + &flag

@@ -5,6 +5,8 @@ use std::rc::Rc;
 
 use dynamo_analysis::account::Origin;
 use dynamo_analysis::causality::Question;
+use dynamo_analysis::pick::Pick;
+use dynamo_core::id::Subject;
 use dynamo_core::{Key, NodeId, RequestId};
 use dynamo_explain::causes::numbered;
 use dynamo_explain::walkthrough::sources::{flag, result};
@@ -77,6 +79,8 @@ pub struct Why {
     pub asked: Asked,
     /// The answer.
     pub answer: Answer,
+    /// The request that it explains. A replica or another event has none.
+    request: Option<RequestId>,
     /// The key of its result.
     pub key: Option<Key>,
     /// The events that the diagram and the log number.
@@ -163,26 +167,46 @@ pub fn open(run: &SharedRun, selection: &Selection) -> Option<Rc<Why>> {
 
 impl Why {
     fn of(run: &SharedRun, focus: Option<&Key>, asked: &Asked) -> Option<Why> {
-        let (key, events, answer) = match &asked.subject {
+        let (request, events, answer) = match &asked.subject {
             WhySubject::Request { id, .. } => {
                 let steps = walkthrough(run, &run.get().view_at(asked.until), *id)?;
-                let key = run.index().key_of(*id).cloned();
-                (key, step_numbers(run, &steps), Answer::Steps(steps.into()))
+                (Some(*id), step_numbers(run, &steps), Answer::Steps(steps.into()))
             }
             subject @ (WhySubject::Story(question) | WhySubject::Draft(question)) => {
                 let story = match subject {
                     WhySubject::Draft(_) => run.story_draft(focus, question),
                     _ => run.story(focus, question),
                 };
-                (asked::key(run, question), numbered(&story.told), Answer::Story(story.into()))
+                (asked::request(run, question), numbered(&story.told), Answer::Story(story.into()))
             }
         };
-        Some(Why { asked: asked.clone(), answer, key, events, of: (run.clone(), focus.cloned()) })
+        let key = request.and_then(|id| run.index().key_of(id)).cloned();
+        let of = (run.clone(), focus.cloned());
+        Some(Why { asked: asked.clone(), answer, request, key, events, of })
     }
 
     /// The selected step.
     pub fn step(&self) -> Option<&WhyStep> {
         self.answer.steps().get(self.asked.step?)
+    }
+
+    /// The only request that the ring draws in a view: that of the selected step, or else the
+    /// explained one. At another moment it is that of the marked event, and only while it is in
+    /// flight, because the caption then tells of the rest of the run.
+    pub fn drawn_request(&self, view: &View, marked: Option<&Pick>) -> Option<RequestId> {
+        if view.moment == self.asked.moment {
+            return self.step().and_then(|step| step.picture.request).or(self.request);
+        }
+        let request = match marked {
+            Some(Pick::Request(id)) => *id,
+            Some(Pick::Message(sent)) => match self.of.0.get().trace().message(*sent)?.0.subject {
+                Subject::Request(id) => id,
+                Subject::Task(_) | Subject::Poll(_) => return None,
+            },
+            _ => self.request?,
+        };
+        let has_message = view.flights.values().any(|flight| flight.name.subject == request.into());
+        (has_message || view.under_way.contains(&request)).then_some(request)
     }
 
     /// What it adds to the ring at a moment.

@@ -15,8 +15,8 @@ use dynamo_scene::stage::{Drawing, Geometry, LAYERS, Layer, POWER, REACH_SUFFIX}
 use dynamo_sim::trace::EventId;
 use dynamo_sim::{Moment, View};
 
-use super::seats;
-use crate::selection::Selection;
+use super::{explained, seats};
+use crate::selection::{Selection, why};
 use crate::session::Session;
 use crate::tour::chapter::Chapter;
 use crate::trace::flags;
@@ -52,6 +52,8 @@ pub struct RingData {
     pub eyes: Option<NodeId>,
     /// The quorums that an explanation outlines.
     pub quorums: Option<Quorums>,
+    /// The request that an explanation draws, without other requests, keys and clients.
+    pub explained: Option<RequestId>,
     /// Whether it may offer a request, such as "Get through n3".
     pub has_shortcuts: bool,
     /// Whether the power buttons are the only way to act.
@@ -122,12 +124,31 @@ impl RingData {
     /// A session's pictured run at a moment, with its selection.
     pub fn of(session: &Session, moment: Moment) -> Self {
         let has_shortcuts = session.offers().shortcuts;
-        RingData {
+        let ring = RingData {
             has_shortcuts,
             is_asking: session.awaits_prediction(),
             magnifier: Magnifier::of(session, None),
             ..RingData::at(session.pictured_run(), moment, &session.selection)
+        };
+        ring.with_explanation(&session.selection)
+    }
+
+    /// The same ring as the open explanation shows it, if there is one.
+    pub fn with_explanation(mut self, selection: &Selection) -> Self {
+        if selection.why.is_none() {
+            return self;
         }
+        let Some(why) = why::open(&self.run, selection) else { return self };
+        self.focus = why.key.clone().or(self.focus);
+        if let Some(picture) = why.picture(self.view.moment) {
+            self.pick = picture.request.map(Pick::Request);
+            self.quorums = Some(picture.quorums).filter(|quorums| *quorums != Quorums::default());
+        }
+        // Every client can be marked for a partition.
+        if !selection.cutting {
+            self.explained = why.drawn_request(&self.view, selection.pick.as_ref());
+        }
+        self
     }
 
     /// A run at a moment, with a selection.
@@ -152,6 +173,7 @@ impl RingData {
             viewer: selection.viewer(),
             eyes: selection.eyes,
             quorums: None,
+            explained: None,
             has_shortcuts: true,
             has_only_power: false,
             can_release: true,
@@ -167,7 +189,13 @@ impl RingData {
 
     /// The size of a picture, with all else that its layout depends on.
     pub fn layout(&self, size: Size) -> Size {
-        let mut size = Size { mode: self.mode, lens: None, seats: Seats::NONE, ..size };
+        let mut size = Size {
+            mode: self.mode,
+            lens: None,
+            seats: Seats::NONE,
+            explained: self.explained,
+            ..size
+        };
         let Some(magnifier) = &self.magnifier else { return size };
         let key = magnifier.key.as_ref().or(self.focus.as_ref());
         size.lens = key.map(|key| Lens {
@@ -178,12 +206,15 @@ impl RingData {
         // Without a key in focus, the buttons apply to the one that the form starts with.
         let key = key_or_first(key);
         if let (Mode::Key, Some(key)) = (self.mode, key) {
-            size.seats = seats::of(&self.run, &self.drawn(), self.events, &key, size);
+            // The client of an explained request keeps the seat that it has among the others.
+            let with_all_clients = Size { explained: None, ..size };
+            size.seats = seats::of(&self.run, &self.drawn(), self.events, &key, with_all_clients);
         }
         size
     }
 
-    /// The view that is laid out: without the hidden nodes and their messages.
+    /// The view that is laid out: without the hidden nodes and their messages, and without what an
+    /// explained request has no part in.
     pub fn drawn(&self) -> Rc<View> {
         let mut drawn = self.view.clone();
         for &node in &self.hidden {
@@ -192,6 +223,9 @@ impl RingData {
             view.nodes.remove(&node);
             view.flights.retain(|_, flight| is_of_others(&flight.name));
             view.losses.retain(|lost| is_of_others(&lost.flight.name));
+        }
+        if let Some(request) = self.explained {
+            explained::keep_only(Rc::make_mut(&mut drawn), request, self.focus.as_ref());
         }
         drawn
     }
@@ -210,6 +244,9 @@ impl RingData {
 
     /// The request of the step that has just ended, if One key would draw something later instead.
     pub fn overlapped(&self) -> Option<RequestId> {
+        if self.explained.is_some() {
+            return None;
+        }
         let (steps, view) = (&self.run.index().steps, &self.view);
         let step = steps.resting(view.moment).filter(|_| self.mode == Mode::Key)?;
         let request = *step.requests.first().filter(|_| step.requests.len() == 1)?;
@@ -233,6 +270,7 @@ impl RingData {
             && self.viewer == other.viewer
             && self.eyes == other.eyes
             && self.quorums == other.quorums
+            && self.explained == other.explained
             && self.has_shortcuts == other.has_shortcuts
             && self.has_only_power == other.has_only_power
             && self.can_release == other.can_release
@@ -265,10 +303,16 @@ impl RingData {
         let (view, focus, pick) = (&*self.view, self.focus.as_ref(), self.pick.as_ref());
         let has_tiles = self.mode == Mode::Key
             && wanted.iter().any(|it| matches!(it, Layer::Nodes | Layer::Holds | Layer::Stops));
-        let flags =
-            if has_tiles { flags::of_clients(&self.run, view, self.events) } else { Vec::new() };
+        let flags = if has_tiles {
+            flags::of_clients(&self.run, view, self.events, self.explained)
+        } else {
+            Vec::new()
+        };
         if has_tiles {
-            trail.follow(self.run.get().trace(), view, focus, pick);
+            // Under traffic, the explained request need not be the latest one.
+            let in_flight =
+                self.explained.filter(|id| view.under_way.contains(id)).map(Pick::Request);
+            trail.follow(self.run.get().trace(), view, focus, in_flight.as_ref().or(pick));
         }
         let audit = has_tiles.then(|| self.run.audit());
         let steps = &self.run.index().steps;

@@ -25,11 +25,18 @@ pub fn brief_label(run: &SharedRun, flag: &Flag) -> String {
     brief_anomaly_label(flag.anomaly, &subject(run, flag))
 }
 
-/// The labels for the clients whose last request is flagged in a view of this many records.
-pub(crate) fn of_clients(run: &SharedRun, view: &View, events: usize) -> Vec<ClientFlag> {
+/// The labels of the requests that clients show in a view of this many records: the last of each,
+/// and the explained one.
+pub(crate) fn of_clients(
+    run: &SharedRun,
+    view: &View,
+    events: usize,
+    explained: Option<RequestId>,
+) -> Vec<ClientFlag> {
     let audit = run.audit();
     let last = view.clients.keys().filter_map(|client| view.requests.last_of(*client));
-    let flagged = last.filter_map(|(id, _)| {
+    let shown = last.map(|(id, _)| id).chain(explained);
+    let flagged = shown.filter_map(|id| {
         let flag = audit.flag(id, events)?;
         Some(ClientFlag::new(id, flag.anomaly, &subject(run, flag)))
     });

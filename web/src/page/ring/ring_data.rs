@@ -21,7 +21,6 @@ pub(crate) fn sight(
     let has_remedies = surface.tools && offers.remedies;
     // Merkle has this offer as its first step.
     let is_one_key = session.selection.topic() == Topic::OneKey;
-    let explained_key = shown.why.as_ref().and_then(|why| why.key.clone());
     let mut sight = RingData {
         offers_one_token: has_remedies && is_one_key && !is_changing(&shown.view),
         is_brief: has_remedies && shown.open_chart().is_some() && !surface.is_embed,
@@ -38,14 +37,14 @@ pub(crate) fn sight(
             Vec::new()
         },
         quorums: shown.quorums(),
-        focus: explained_key.or_else(|| shown.focus.clone()),
+        focus: shown.focus.clone(),
         ..RingData::new(&shown.run, shown.view.clone(), shown.events, &session.selection)
     };
     // At rest, the picture is that of the step's own request, even if a later one has begun.
     if sight.pick.is_none() && !session.player.is_playing() && shown.why.is_none() {
         sight.pick = sight.overlapped().map(Pick::Request);
     }
-    sight
+    sight.with_explanation(&session.selection)
 }
 
 /// What is marked on the ring: what a text speaks of, what its step has led to, or what is picked.
@@ -60,9 +59,6 @@ fn lit(session: &Session, shown: &Shown) -> Option<Pick> {
         if session.pictured_variant().is_none() { session.document.lesson() } else { None };
     let event = lesson.and_then(|study| study.event(session.playhead()));
     let event = || event.and_then(|event| session.document.run.row_of(event)?.pick);
-    if let Some(reason) = shown.reason() {
-        return reason.request.map(Pick::Request);
-    }
     let picked = session.selection.lit.clone().or_else(|| shown.pick.clone());
     picked.or_else(event)
 }

@@ -14,12 +14,13 @@ use dynamo_analysis::{gossip, replicas, requests};
 use dynamo_check::audit::Discard;
 use dynamo_core::id::{Subject, TaskKind};
 use dynamo_core::message::{GetOutcome, MessageName};
-use dynamo_core::{Duration, Key, Message, NodeId, RequestId, Shared, Value, Versions};
+use dynamo_core::{ClientId, Duration, Key, Message, NodeId, RequestId, Shared, Value, Versions};
 use dynamo_explain::excerpt;
 use dynamo_explain::phrases::flags::ClientFlag;
 use dynamo_explain::phrases::messages::message_title;
 use dynamo_explain::phrases::{Names, listed};
 use dynamo_sim::trace::Access;
+use dynamo_sim::view::RequestView;
 use dynamo_sim::{Time, View};
 
 use super::chip::{Chip, Source, Texts};
@@ -96,7 +97,11 @@ impl<'a> Scene<'a> {
         focus: Option<&'a Key>,
         pick: Option<&'a Pick>,
     ) -> Self {
-        let request = focus.and_then(|key| requests::latest_request(view, key));
+        let explained = plan.size.explained.and_then(|id| view.requests.get(&id));
+        let request = match explained {
+            Some(request) if focus == Some(&request.started.key) => Some(&**request),
+            _ => focus.and_then(|key| requests::latest_request(view, key)),
+        };
         let is_selected = matches!(pick, Some(Pick::Key(key)) if focus == Some(key));
         Scene {
             view,
@@ -136,6 +141,24 @@ impl<'a> Scene<'a> {
     /// Whether the picture is about the quorums of a get and a put, and not about messages.
     pub(crate) fn compares_quorums(&self) -> bool {
         self.quorums.is_some_and(|it| it.write.is_some() && it.read.is_some())
+    }
+
+    /// Whether keys other than the focused one are drawn and counted.
+    pub(crate) fn has_other_keys(&self) -> bool {
+        self.plan.size.explained.is_none()
+    }
+
+    /// The request that a client shows. Under traffic, it may have sent another one since the one
+    /// that is explained or selected.
+    pub(crate) fn request_of(&self, client: ClientId) -> Option<&'a RequestView> {
+        let own = |id: RequestId| self.view.requests.get(&id).filter(|_| id.client == client);
+        let last = || Some(self.view.requests.last_of(client)?.1);
+        let request = match (self.plan.size.explained, self.pick) {
+            (Some(explained), _) => own(explained),
+            (None, Some(Pick::Request(picked))) => own(*picked).or_else(last),
+            (None, _) => last(),
+        };
+        request.map(|request| &**request)
     }
 
     /// The chip of a put of the focused key. It has its name and colour before a disk stores it.

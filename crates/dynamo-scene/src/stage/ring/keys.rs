@@ -46,11 +46,16 @@ fn dot(plan: &Plan, angle: f64) -> Point {
     plan.polar(angle, plan.band + if plan.form == Form::Virtual { plan.half } else { 0.0 })
 }
 
-/// The keys besides the focused one that have a label.
+/// The keys that are drawn besides the focused one.
+fn others<'a>(scene: &Scene<'a>) -> impl Iterator<Item = &'a Key> {
+    drawn(scene.view).filter(|key| scene.has_other_keys() && scene.focus != Some(*key))
+}
+
+/// Those of them that have a label.
 fn named<'a>(scene: &Scene<'a>) -> Vec<&'a Key> {
     let view = scene.view;
     let is_named = |key: &&Key| view.minted.len() <= LABELLED || view.ring.is_key_placed(key);
-    drawn(view).filter(|key| scene.focus != Some(key)).filter(is_named).take(LABELLED).collect()
+    others(scene).filter(is_named).take(LABELLED).collect()
 }
 
 fn mark(view: &View, key: &Key, class: &str, shape: Shape) -> Item {
@@ -62,7 +67,7 @@ fn mark(view: &View, key: &Key, class: &str, shape: Shape) -> Item {
 /// Draws the keys that have no label.
 pub(in crate::stage) fn paint_dots(scene: &Scene<'_>, items: &mut Vec<Item>) {
     let named = named(scene);
-    for key in drawn(scene.view).filter(|key| scene.focus != Some(key) && !named.contains(key)) {
+    for key in others(scene).filter(|key| !named.contains(key)) {
         let at = dot(scene.plan, angle(scene, key));
         items.push(mark(scene.view, key, "key-mark other", Shape::Circle { at, radius: 3.0 }));
     }

@@ -16,20 +16,15 @@ use crate::stage::parts::scene::{Scene, side_label};
 pub(in crate::stage) fn content(scene: &Scene<'_>, trail: &Trail, client: ClientId) -> Content {
     let mut tile =
         Content::new(format!("client.{client}"), Pick::Client(client), client.to_string());
-    // Under traffic, the client may have sent another request since the one that is explained.
-    let picked = match scene.pick {
-        Some(Pick::Request(id)) if id.client == client => {
-            scene.view.requests.get(id).map(|request| (*id, request))
-        }
-        _ => None,
-    };
-    let last = picked.or_else(|| scene.view.requests.last_of(client));
-    let flag = last.and_then(|(id, _)| scene.flag(id));
+    let last = scene.request_of(client);
+    let flag = last.and_then(|request| scene.flag(request.started.request));
+    let is_picked =
+        last.is_some_and(|request| scene.is_picked(&Pick::Request(request.started.request)));
     // In a crowd, results would only flicker.
-    let is_wanted = flag.is_some() || picked.is_some() || scene.is_picked(&tile.pick);
+    let is_wanted = flag.is_some() || is_picked || scene.is_picked(&tile.pick);
     let last = last.filter(|_| is_wanted || !is_crowd(scene.view));
     let mut tone = "new";
-    if let Some((_, request)) = last {
+    if let Some(request) = last {
         let result = request.ended.as_ref().map(|(_, ended, _)| phrases::tone(ended));
         tone = match result {
             None => "waits",

@@ -112,9 +112,13 @@ fn content(scene: &Scene<'_>, node: NodeId, state: &NodeView, is_coordinator: bo
         tile.notes.extend(missing_sibling(scene, node, state));
     }
     tile.notes.extend(medium(scene, state));
-    tile.notes.extend(other_hints(scene, node, state));
+    if scene.has_other_keys() {
+        tile.notes.extend(other_hints(scene, node, state));
+    }
     tile.notes.extend(clock(scene, state));
-    tile.notes.extend(other_keys(scene, node, state));
+    if scene.has_other_keys() {
+        tile.notes.extend(other_keys(scene, node, state));
+    }
     let flag = |is: bool, class| if is { class } else { "" };
     tile.class = format!(
         "node {}{}{}{}{}{}",
