@@ -133,6 +133,11 @@ impl Walkthrough {
 }
 
 impl WhyStep {
+    /// Whether the request has ended before it. A step that was not needed has a line that says why.
+    pub fn is_unreached(&self) -> bool {
+        self.state == State::Skipped && self.lines.is_empty()
+    }
+
     fn say(&mut self, template: &str, parts: &[WhyLine]) {
         self.lines.push(WhyLine::of(template, parts));
     }

@@ -306,6 +306,23 @@ fn a_put_that_reaches_no_coordinator_ends_there_and_names_the_cause() {
 }
 
 #[test]
+fn steps_that_were_never_reached_share_a_row_and_keep_their_numbers() {
+    let stored = ask(&clicked(&["c1 put basket a"]), "c1.1");
+    assert!(answer(&stored).rows().iter().all(|row| row.len() == 1));
+
+    // The step about fallbacks, which a strict quorum skips, does not split the row.
+    for mode in ["mode=sloppy", "mode=strict"] {
+        let failed = after_all(&cluster(mode), &["crash n4", "c1 put basket a via n4"]);
+        let mut reading = ask(&failed, "c1.1");
+        assert_eq!(answer(&reading).rows(), [0..1, 1..2, 2..7], "{mode}");
+        for index in 0..7 {
+            reading = reading.reduce(Explain::Turn(Way::Forward));
+            assert_eq!(reading.selection.why.as_ref().and_then(|asked| asked.step), Some(index));
+        }
+    }
+}
+
+#[test]
 fn a_merge_that_brings_a_removed_item_back_says_so() {
     let fork = [
         "c1 put basket \"milk, tea\"",

@@ -60,7 +60,7 @@ pub(crate) fn Explanation(PanelProps { shown }: &PanelProps) -> Html {
         <div class="explanation">
             <h2 id={HEADING} tabindex="-1">{ format!("Why? {}", subject(&answer)).trim_end() }</h2>
             <p class="opening">{ opening(shown, &answer) }{ " " }{ story }</p>
-            { steps::list(dispatch, answer.steps(), current) }
+            { steps::list(dispatch, &answer, current) }
             if let Some(question) = question { <WhatIfMenu shown={shown.clone()} {question} faults={answer.faults().to_vec()} is_draft={is_draft(asked)} /> }
             { fold(shown, dispatch, &answer, asked) }
         </div>

@@ -1,6 +1,7 @@
 //! The open explanation: the steps of one request, or those of a story.
 
 use std::cell::Cell;
+use std::ops::Range;
 use std::rc::Rc;
 
 use dynamo_analysis::account::Origin;
@@ -10,7 +11,7 @@ use dynamo_core::id::Subject;
 use dynamo_core::{Key, NodeId, RequestId};
 use dynamo_explain::causes::numbered;
 use dynamo_explain::walkthrough::sources::{flag, result};
-use dynamo_explain::walkthrough::{Highlight, Story, Walkthrough, WhyStep};
+use dynamo_explain::walkthrough::{Highlight, State, Story, Walkthrough, WhyStep};
 use dynamo_sim::trace::{Ended, EventId};
 use dynamo_sim::{Moment, TraceEvent, View};
 
@@ -104,6 +105,28 @@ impl Answer {
             Answer::Steps(walkthrough) => &walkthrough.steps,
             Answer::Story(story) => &story.steps,
         }
+    }
+
+    /// The indices of the steps in each row of the list. Neighbouring steps that the request has not
+    /// reached share a row, which includes those between them that it would have skipped anyway.
+    pub fn rows(&self) -> Vec<Range<usize>> {
+        let steps = self.steps();
+        let mut rows = Vec::new();
+        let mut start = 0;
+        while let Some(first) = steps.get(start) {
+            let mut end = start + 1;
+            if first.is_unreached() {
+                let rest = &steps[end..];
+                let skipped = rest.iter().take_while(|step| step.state == State::Skipped).count();
+                end += rest[..skipped]
+                    .iter()
+                    .rposition(WhyStep::is_unreached)
+                    .map_or(0, |last| last + 1);
+            }
+            rows.push(start..end);
+            start = end;
+        }
+        rows
     }
 
     /// What it answers, unless that is a request which is still in flight.

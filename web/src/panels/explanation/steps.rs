@@ -1,16 +1,51 @@
 //! The steps of an explanation, as a list of buttons. Each shows its picture on the ring.
 
+use std::ops::Range;
+
 use dynamo_explain::walkthrough::{Part, State, WhyLine, WhyStep};
 use dynamo_scene::palette::hue;
+use dynamo_session::selection::why::Answer;
 use dynamo_session::session::Explain;
 use yew::prelude::*;
 
 use crate::parts::Chip;
 use crate::state::store::Dispatch;
 
-pub(crate) fn list(dispatch: &Dispatch, steps: &[WhyStep], current: Option<usize>) -> Html {
-    let item = |(index, step)| item(dispatch, index, step, current == Some(index));
-    html! { <ol class="plain reasons">{ for steps.iter().enumerate().map(item) }</ol> }
+pub(crate) fn list(dispatch: &Dispatch, answer: &Answer, current: Option<usize>) -> Html {
+    let steps = answer.steps();
+    let row = |indices: Range<usize>| {
+        let first = indices.start;
+        if steps[first].is_unreached() {
+            folded(dispatch, steps, indices, current)
+        } else {
+            item(dispatch, first, &steps[first], current == Some(first))
+        }
+    };
+    html! { <ol class="plain reasons">{ for answer.rows().into_iter().map(row) }</ol> }
+}
+
+/// One line for steps that the request has not reached. It names the one that is selected.
+fn folded(
+    dispatch: &Dispatch,
+    steps: &[WhyStep],
+    indices: Range<usize>,
+    current: Option<usize>,
+) -> Html {
+    let selected = current.filter(|index| indices.contains(index));
+    let index = selected.unwrap_or(indices.start);
+    let (number, title) = if selected.is_some() || indices.len() == 1 {
+        ((index + 1).to_string(), format!("{},", steps[index].title))
+    } else {
+        (format!("{}–{}", indices.start + 1, indices.end), "Steps".into())
+    };
+    let onclick = dispatch.callback::<MouseEvent>(Explain::Step(index));
+    html! {
+        <li class="is-skipped is-folded">
+            <button type="button" class="reason" aria-current={selected.map(|_| "step")} {onclick}>
+                { span("reason-number", number.into()) }{ " " }<b>{ title }</b>{ " not reached" }
+            </button>
+        </li>
+    }
 }
 
 fn item(dispatch: &Dispatch, index: usize, step: &WhyStep, is_current: bool) -> Html {
@@ -18,7 +53,6 @@ fn item(dispatch: &Dispatch, index: usize, step: &WhyStep, is_current: bool) -> 
         State::Done => ("is-done", "Done"),
         State::Failed => ("is-failed", "Failed"),
         State::Open => ("is-open", "Still open"),
-        State::Skipped if step.lines.is_empty() => ("is-skipped", "Not reached"),
         State::Skipped => ("is-skipped", "Not needed"),
     };
     // The look of the number shows the state, but a step without lines has to say why.
