@@ -296,7 +296,7 @@ impl Painter<'_> {
             Versioning::Dotted | Versioning::Clocks => "Its clocks decide",
             _ => "Timestamps decide",
         };
-        let is_refused = is_past(self.search.full.map(|(id, _)| id), self.events)
+        let is_refused = is_past(self.search.disk_full.map(|(id, _)| id), self.events)
             && self.search.repaired.is_none();
         self.heading(y, None, heading, if is_refused { "the disk is full" } else { &verdict });
 

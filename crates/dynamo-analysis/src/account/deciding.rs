@@ -254,7 +254,7 @@ impl Account {
                 Some(proof)
             }
             Claim::Halted { node, why: Halt::DiskFull } => {
-                past.start_of(FaultKind::FullDisk, node, proof)
+                past.start_of(FaultKind::DiskFull, node, proof)
             }
             // The fault is over, and the suspicion has outlasted it.
             Claim::Skipped { by, node, why: Skip::Suspected | Skip::StillSuspected } => {

@@ -42,7 +42,7 @@ impl Stall {
 
     /// Gossip takes any route, but keys need the direct link and room on a disk.
     fn of_transfer(view: &View) -> Option<Stall> {
-        if reach::are_all_open(&view.links) && !is_active(view, FaultKind::FullDisk) {
+        if reach::are_all_open(&view.links) && !is_active(view, FaultKind::DiskFull) {
             return None;
         }
         let agreed = once_all_have_heard(view);
@@ -53,7 +53,7 @@ impl Stall {
             // A full disk still accepts an empty range.
             let slots = view.nodes.get(&giver)?.disk.keys();
             let mut replicas = slots.filter(|slot| slot.store == Store::Main);
-            let blocks = obstacle != FaultKind::FullDisk
+            let blocks = obstacle != FaultKind::DiskFull
                 || replicas.any(|slot| agreed.new_owners(giver, &slot.key).contains(&receiver));
             blocks.then(|| Stall {
                 change: pending.change.clone(),

@@ -40,7 +40,7 @@ fn symptoms(kind: FaultKind) -> Symptoms {
         FaultKind::Crash => blocks(Barrier::Process, Place::Node(|node| !node.is_up())),
         // A write can have moved to another node before it was lost there.
         FaultKind::DataLoss | FaultKind::BadSector => spreads(Place::Nowhere),
-        FaultKind::FullDisk => blocks(Barrier::Disk, Place::Node(|node| node.machine.full)),
+        FaultKind::DiskFull => blocks(Barrier::Disk, Place::Node(|node| node.machine.full)),
         FaultKind::Pause => blocks(Barrier::Process, Place::Node(|node| node.machine.paused)),
         FaultKind::Slow => hinders(Place::Node(|node| node.machine.slow > 1)),
         // The rival of a write can have another coordinator.

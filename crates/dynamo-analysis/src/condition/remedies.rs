@@ -17,7 +17,7 @@ pub fn ending_commands(script: &Script, view: &View, kind: FaultKind) -> Vec<Com
     };
     match kind {
         FaultKind::Crash => nodes().map(Command::Restart).collect(),
-        FaultKind::FullDisk => on_machines(MachineFault::Free),
+        FaultKind::DiskFull => on_machines(MachineFault::Free),
         FaultKind::Pause => on_machines(MachineFault::Resume),
         FaultKind::Slow => on_machines(MachineFault::Slow(1)),
         FaultKind::Clock => on_machines(MachineFault::Clock(Drift::default())),

@@ -37,7 +37,7 @@ pub struct Search {
     /// The number of keys that differed at first, but that another exchange has repaired.
     pub overtaken: usize,
     /// The node whose disk has refused a repair, and the record that says so.
-    pub full: Option<(EventId, NodeId)>,
+    pub disk_full: Option<(EventId, NodeId)>,
     /// What the user has to do before the trees can be compared. It replaces the headline.
     pub prerequisite: Option<String>,
     /// The nodes whose tokens bound the tree's range.
@@ -188,17 +188,17 @@ impl Search {
             let theirs = view_at(id).nodes.get(&nodes[1]).and_then(|it| it.replica(&key).cloned());
             (id, [write.versions.clone(), theirs.unwrap_or_default()])
         });
-        let (mut repaired, mut ended, mut full) = (None, None, None);
+        let (mut repaired, mut ended, mut disk_full) = (None, None, None);
         let last = end.map_or(trace.len(), |it| trace.count_until(Moment::end_of(it.0)));
         let first = sent.first().map_or(last, |it| it.event.0 as usize);
         for (id, record) in trace.iter_from(first).take(last - first) {
             match &record.event {
                 TraceEvent::Noted { node, fact: Fact::DiskFull } => {
                     let repairer = EndedWrite::behind(trace, id).and_then(|write| write.repairer());
-                    full = full.or((repairer == Some(nodes[0])).then_some((id, *node)));
+                    disk_full = disk_full.or((repairer == Some(nodes[0])).then_some((id, *node)));
                 }
                 TraceEvent::Noted { node, fact } if *node == nodes[0] => match fact {
-                    Fact::KeyRepaired { key: it, .. } if *it == key && full.is_none() => {
+                    Fact::KeyRepaired { key: it, .. } if *it == key && disk_full.is_none() => {
                         repaired = Some(id)
                     }
                     Fact::AntiEntropyEnded { .. } | Fact::AntiEntropyStarted { .. } => {
@@ -231,7 +231,7 @@ impl Search {
             counts_one_tree: false,
             trees: ranges.len(),
             overtaken: overtaken.len(),
-            full,
+            disk_full,
             prerequisite: None,
             bounds,
             nodes,

@@ -111,7 +111,7 @@ impl FaultWords {
                 title: MACHINE_TITLE,
                 what_if: had_not("lost data"),
             },
-            FaultKind::FullDisk => FaultWords {
+            FaultKind::DiskFull => FaultWords {
                 status: status(
                     Headline::Nodes(forms("has a full disk", "have full disks")),
                     "Free up",

@@ -59,7 +59,7 @@ fn result(search: &Search, view: &View, events: usize, is_brief: bool) -> String
         }
         None => format!("{one} and {other} differ, but where?"),
         Some(_)
-            if let Some((id, node)) = search.full
+            if let Some((id, node)) = search.disk_full
                 && is_past(Some(id), events) =>
         {
             format!("Not repaired: {}’s disk is full", view.name(node))

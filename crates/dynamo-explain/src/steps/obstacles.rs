@@ -39,7 +39,7 @@ pub fn waits(view: &View, change: &Change, stall: &Stall) -> String {
 pub fn failed_transfer(view: &View, stall: &Stall) -> Option<String> {
     let (giver, obstacle) = stall.transfer?;
     let (giver, receiver) = (view.name(giver), named(view, stall.missing.iter().copied()));
-    if obstacle == FaultKind::FullDisk {
+    if obstacle == FaultKind::DiskFull {
         return Some(format!("{receiver} has no room for the keys of {giver}"));
     }
     Some(format!("{giver} cannot send its keys to {receiver}"))
@@ -52,7 +52,7 @@ pub fn repair_wait(view: &View, node: NodeId) -> Option<String> {
     let fault = write_obstacle(view, node, peer)?;
     // A full disk responds until it is sent a key.
     let is_of_peer = |name: &MessageName| [name.from, name.to].contains(&peer.into());
-    if fault == FaultKind::FullDisk && view.flights.values().any(|flight| is_of_peer(&flight.name))
+    if fault == FaultKind::DiskFull && view.flights.values().any(|flight| is_of_peer(&flight.name))
     {
         return None;
     }

@@ -220,7 +220,7 @@ pub(super) fn synchronized(
 }
 
 /// What a full disk has prevented.
-pub(super) fn no_room(narrator: &Narrator<'_>, by: &str) -> String {
+pub(super) fn disk_full(narrator: &Narrator<'_>, by: &str) -> String {
     match EndedWrite::behind(narrator.trace, narrator.id) {
         Some(write) if write.repairer().is_some() => anti_entropy_refused(by),
         Some(write) if write.is_cleanup() => {

@@ -381,7 +381,7 @@ pub(crate) fn decision(it: &Narrator<'_>, actor: Endpoint, fact: &Fact) -> Optio
         Fact::RepairEnded { failed: Some(node), .. } => {
             format!("{by} could not complete its repair: it failed at {}.", name(node))
         }
-        Fact::DiskFull => repair::no_room(it, by),
+        Fact::DiskFull => repair::disk_full(it, by),
         Fact::SectorCorrupted { slot } => format!(
             "{by} finds its replica of {} corrupted and treats it as missing.",
             key_words(&slot.key)

@@ -99,7 +99,7 @@ pub(super) fn replicas(
         let gap = own.iter().find(|gap| Some(gap.key) == focus).unwrap_or(&own[0]);
         let (name, key) = (view.name(node), quoted(gap.key));
         let mut remedies = Vec::new();
-        let has_room = !is_affected(view, node, FaultKind::FullDisk);
+        let has_room = !is_affected(view, node, FaultKind::DiskFull);
         let get_helps = gap.has_prompt_source && view.settings.config.read_repair;
         if has_room && get_helps && !awaits_read_repair(view, gap) {
             let get = get_through(client, gap.key, node);
@@ -153,7 +153,7 @@ fn lack(run: &SharedRun, view: &View, gap: &Gap<'_>, keys: usize, focus: Option<
 /// Why hinted handoff does not close a gap.
 fn cause(view: &View, gap: &Gap<'_>) -> String {
     match gap.hint {
-        _ if is_affected(view, gap.node, FaultKind::FullDisk) => {
+        _ if is_affected(view, gap.node, FaultKind::DiskFull) => {
             "Nothing can repair it while its disk is full.".into()
         }
         _ if awaits_read_repair(view, gap) => {

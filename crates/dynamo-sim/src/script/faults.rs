@@ -19,7 +19,7 @@ pub enum FaultKind {
     /// A disk loses data under a running process.
     BadSector,
     /// A disk refuses writes.
-    FullDisk,
+    DiskFull,
     /// A process stands still.
     Pause,
     /// A machine takes longer for its data.
@@ -47,7 +47,7 @@ impl FaultKind {
         FaultKind::Partition,
         FaultKind::HeldLinks,
         FaultKind::Pause,
-        FaultKind::FullDisk,
+        FaultKind::DiskFull,
         FaultKind::Slow,
         FaultKind::Clock,
         FaultKind::ReusedIdentity,
@@ -96,8 +96,8 @@ impl Command {
                 MachineFault::Slow(_) => Starts(FaultKind::Slow),
                 MachineFault::Clock(drift) if *drift == Drift::default() => Ends(FaultKind::Clock),
                 MachineFault::Clock(_) => Starts(FaultKind::Clock),
-                MachineFault::Fill => Starts(FaultKind::FullDisk),
-                MachineFault::Free => Ends(FaultKind::FullDisk),
+                MachineFault::Fill => Starts(FaultKind::DiskFull),
+                MachineFault::Free => Ends(FaultKind::DiskFull),
                 MachineFault::Restore => Starts(FaultKind::DataLoss),
                 MachineFault::Reuse => Starts(FaultKind::ReusedIdentity),
                 MachineFault::Snapshot => return None,
@@ -164,7 +164,7 @@ impl Command {
             FaultKind::Pause => {
                 matches!(change, Ends(Pause) | Starts(Crash | DataLoss)) && has_same_target()
             }
-            FaultKind::FullDisk
+            FaultKind::DiskFull
             | FaultKind::Slow
             | FaultKind::Clock
             | FaultKind::BadLink

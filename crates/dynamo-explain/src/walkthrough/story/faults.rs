@@ -182,7 +182,7 @@ impl Author<'_> {
     /// If a record fills a disk: the first write that then failed to bring it the missed version.
     fn refused_write(&self, id: EventId) -> Option<WhyLine> {
         let TraceEvent::CommandApplied { command, .. } = self.event(id)? else { return None };
-        if command.started_fault() != Some(FaultKind::FullDisk) {
+        if command.started_fault() != Some(FaultKind::DiskFull) {
             return None;
         }
         let node = command.faulty_node()?;
