@@ -9,51 +9,48 @@ use dynamo_core::NodeId;
 use super::{Command, LinkCommand, MessageFault, Setup};
 use crate::machine::{Drift, MachineFault};
 
-/// A way in which a command breaks the cluster. A new one also belongs in [`FaultKind::ALL`].
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum FaultKind {
+/// Declares the kinds and their list together, so that the list cannot lack one.
+macro_rules! fault_kinds {
+    ($($(#[$doc:meta])* $kind:ident,)*) => {
+        /// A way in which a command breaks the cluster. Kinds sort by seriousness, the worst first.
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+        pub enum FaultKind {
+            $($(#[$doc])* $kind,)*
+        }
+
+        impl FaultKind {
+            /// All of them, the most serious first. The status lists them in this order.
+            pub const ALL: [FaultKind; [$(FaultKind::$kind),*].len()] = [$(FaultKind::$kind),*];
+        }
+    };
+}
+
+// No kind is stored or hashed, so a new one goes where its seriousness puts it.
+fault_kinds! {
     /// A process dies, and its disk stays.
     Crash,
     /// A process dies, and its disk loses data.
     DataLoss,
     /// A disk loses data under a running process.
     BadSector,
-    /// A disk refuses writes.
-    DiskFull,
+    /// Links drop all messages.
+    Partition,
+    /// Links hold all messages back.
+    HeldLinks,
     /// A process stands still.
     Pause,
+    /// A disk refuses writes.
+    DiskFull,
     /// A machine takes longer for its data.
     Slow,
     /// A clock is wrong.
     Clock,
     /// The next process has the identity of the last.
     ReusedIdentity,
-    /// Links drop all messages.
-    Partition,
-    /// Links hold all messages back.
-    HeldLinks,
     /// One link is slow, or loses or duplicates messages.
     BadLink,
     /// One message is lost, delayed or duplicated.
     Message,
-}
-
-impl FaultKind {
-    /// All of them, the most serious first. The status lists them in this order.
-    pub const ALL: [FaultKind; 12] = [
-        FaultKind::Crash,
-        FaultKind::DataLoss,
-        FaultKind::BadSector,
-        FaultKind::Partition,
-        FaultKind::HeldLinks,
-        FaultKind::Pause,
-        FaultKind::DiskFull,
-        FaultKind::Slow,
-        FaultKind::Clock,
-        FaultKind::ReusedIdentity,
-        FaultKind::BadLink,
-        FaultKind::Message,
-    ];
 }
 
 /// What a command does to a fault.
@@ -188,26 +185,6 @@ impl Command {
                 single.faulty_node().is_some_and(|node| setup.zone(node) == Some(zone))
             }
             _ => self.faulty_node() == other.faulty_node(),
-        }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::script::COMMANDS;
-
-    /// The compiler cannot tell that a kind is missing from the list.
-    #[test]
-    fn the_list_of_all_kinds_has_every_fault_that_a_command_starts() {
-        // These examples are lists of several commands.
-        let is_list = |name| ["crash", "restart", "set"].contains(&name);
-        let examples =
-            COMMANDS.iter().filter(|spec| !is_list(spec.name)).map(|spec| spec.example());
-        for line in examples.chain(["crash n1"]) {
-            let command: Command = line.parse().expect(line);
-            let Some(kind) = command.started_fault() else { continue };
-            assert!(FaultKind::ALL.contains(&kind), "{line}");
         }
     }
 }
