@@ -32,9 +32,7 @@ use dynamo_sim::links::Links;
 use dynamo_sim::trace::{Access, Ended, EventId, Loss, Started, Trace};
 use dynamo_sim::{Time, TraceEvent, View};
 
-pub use claims::{
-    Claim, Discount, Fault, Forwarding, Halt, MessageObstacle, RingCount, Skip, Statement,
-};
+pub use claims::{Claim, Discount, Forwarding, Halt, MessageObstacle, RingCount, Skip, Statement};
 pub use deciding::{Cause, Origin};
 pub use fates::is_outbound;
 pub use hints::Unhinted;

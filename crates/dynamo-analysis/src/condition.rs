@@ -24,10 +24,11 @@ pub use change::{Stall, unfinished};
 use copies::Stored;
 pub use copies::{Copies, is_write_pending};
 pub(crate) use copies::{has_siblings, stored, stores_superseded};
-pub(crate) use faults::has_outage;
 pub use faults::{
-    affected_nodes, blocks_writes, harms_other_nodes, has_fault, is_affected, write_obstacle,
+    affected_nodes, blocks_writes, harms_other_nodes, has_fault, is_affected, is_delayed,
+    refuses_writes, write_obstacle, write_refusal,
 };
+pub(crate) use faults::{has_outage, only_delays};
 pub(crate) use members::departed;
 pub use members::has_departed;
 pub use remedies::ending_commands;

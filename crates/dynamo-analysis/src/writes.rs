@@ -15,7 +15,7 @@ pub enum Fate {
     Stored,
     /// The disk already had these versions or later ones.
     Redundant,
-    /// The disk had no room.
+    /// The disk had no room. This is the outcome that it reported, whatever fault was behind it.
     DiskFull,
     /// Its message did not arrive.
     Lost,

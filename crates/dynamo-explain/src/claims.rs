@@ -7,18 +7,19 @@ mod route;
 mod sentences;
 
 use dynamo_analysis::account::{
-    Account, Claim, Detour, Discount, Failure, Fault, Halt, MessageObstacle, RingCount, Skip,
-    Statement, Unhinted, is_outbound,
+    Account, Claim, Detour, Discount, Failure, Halt, MessageObstacle, RingCount, Skip, Statement,
+    Unhinted, is_outbound,
 };
 use dynamo_core::effect::Refusal;
 use dynamo_core::message::MessageKind;
 
 use dynamo_core::{Change, Endpoint, NodeId, Strictness};
+use dynamo_sim::script::FaultKind;
 use dynamo_sim::trace::{Access, Loss};
 use dynamo_sim::{View, english};
 use itertools::Itertools;
 
-use crate::phrases::refusal;
+use crate::phrases::{ObstacleWords, refusal};
 pub use fragment::Fragment;
 
 /// More nodes than this are counted instead of named.
@@ -186,16 +187,11 @@ impl<'a> Words<'a> {
         parts.into_iter().map(|(nodes, clause)| self.join(&nodes, clause)).collect()
     }
 
-    fn state(self, node: NodeId, fault: Fault) -> &'static str {
-        match fault {
-            Fault::Down => "down",
-            Fault::Cut(from) if self.account.is_one_way(from, node.into()) => {
-                "behind a one-way link"
-            }
-            Fault::Cut(_) => "beyond the partition",
-            Fault::Paused => "paused",
-            Fault::Slow => "slow",
+    fn state(self, node: NodeId, fault: FaultKind, cut_from: Option<Endpoint>) -> &'static str {
+        if cut_from.is_some_and(|from| self.account.is_one_way(from, node.into())) {
+            return "behind a one-way link";
         }
+        ObstacleWords::of(fault).state
     }
 
     fn join(self, nodes: &[NodeId], clause: Clause) -> Fragment {
@@ -238,10 +234,10 @@ impl<'a> Words<'a> {
 
     fn short(self, claim: &Claim) -> Option<Clause> {
         let (needed, letter) = (self.account.started.needed, self.letter());
+        let in_state =
+            |node, fault, cut_from| Some(Clause::State(node, self.state(node, fault, cut_from)));
         Some(Clause::Text(match claim {
-            Claim::Faulty { node, why } => {
-                return Some(Clause::State(*node, self.state(*node, *why)));
-            }
+            Claim::Faulty { node, why, cut_from } => return in_state(*node, *why, *cut_from),
             Claim::AllReplicas => Fragment::plain("every node is already a replica"),
             Claim::HintWindow { unused, .. } => {
                 Fragment::named(format!("max-hint-window ruled out {}", self.nodes(unused)))
@@ -264,16 +260,16 @@ impl<'a> Words<'a> {
                         MessageObstacle::Lost(Loss::ReceiverDown) | MessageObstacle::Down,
                         Endpoint::Node(node),
                     ) => {
-                        return Some(Clause::State(node, "down"));
+                        return in_state(node, FaultKind::Crash, None);
                     }
                     (MessageObstacle::Paused, Endpoint::Node(node)) => {
-                        return Some(Clause::State(node, "paused"));
+                        return in_state(node, FaultKind::Pause, None);
                     }
                     (
                         MessageObstacle::Lost(Loss::Cut) | MessageObstacle::Cut,
                         Endpoint::Node(node),
                     ) if is_to_replica => {
-                        return Some(Clause::State(node, self.state(node, Fault::Cut(*from))));
+                        return in_state(node, FaultKind::Partition, Some(*from));
                     }
                     (MessageObstacle::Lost(Loss::Cut) | MessageObstacle::Cut, _)
                         if self.account.is_one_way(*from, *to) =>
@@ -305,7 +301,7 @@ impl<'a> Words<'a> {
                             (false, false) => Fragment::named(format!(
                                 "{receiver} was slow to hear from {sender}"
                             )),
-                            _ => return Some(Clause::State(*node, self.state(*node, Fault::Slow))),
+                            _ => return in_state(*node, FaultKind::Slow, None),
                         }
                     }
                     (MessageObstacle::Late { slow: None }, _) => message.and(" was late"),
@@ -317,12 +313,13 @@ impl<'a> Words<'a> {
                 self.name(*to)
             )),
             Claim::Halted { node, why } => match (why, self.name(*node)) {
-                (Halt::Crashed, name) => Fragment::named(format!("{name} crashed")),
-                (Halt::Paused, _) => return Some(Clause::State(*node, "paused")),
+                (Halt::Fault(kind), name) => match ObstacleWords::of(*kind).halt {
+                    Some(halt) => Fragment::named(format!("{name}{halt}")),
+                    None => return in_state(*node, *kind, None),
+                },
                 (Halt::DiskBusy, _) => {
                     return Some(Clause::State(*node, "still busy with the disk"));
                 }
-                (Halt::DiskFull, name) => Fragment::named(format!("{name}’s disk was full")),
                 (Halt::Declined, name) => Fragment::named(format!("{name} did not own the key")),
                 (Halt::Fenced, _) => return Some(Clause::State(*node, "fenced")),
             },

@@ -1,8 +1,8 @@
 //! What makes each claim about a request true. The matches are exhaustive, so a new kind of claim
-//! does not compile without its check.
+//! does not compile without its check. A claim of a new kind of fault fails without one.
 
 use dynamo_analysis::account::{
-    Claim, Discount, Fault, Forwarding, Halt, MessageObstacle, RingCount, Skip, Statement,
+    Claim, Discount, Forwarding, Halt, MessageObstacle, RingCount, Skip, Statement,
 };
 use dynamo_core::config::Detector;
 use dynamo_core::effect::Refusal;
@@ -11,8 +11,8 @@ use dynamo_core::message::MessageKind::{BufferedAck, GetReply, PutReply, ReadRep
 use dynamo_core::{Endpoint, Fact, Message, NodeId, NotFound, Outcome, RequestId, Strictness};
 use dynamo_explain::steps::noted;
 use dynamo_sim::machine::MachineFault;
-use dynamo_sim::script::MAX_TIME;
 use dynamo_sim::script::settings::Settings;
+use dynamo_sim::script::{FaultKind, MAX_TIME};
 use dynamo_sim::trace::{Access, EventId, Started};
 use dynamo_sim::{Command, TraceEvent};
 
@@ -75,7 +75,7 @@ impl Proof<'_> {
         let is_own = |of: &RequestId| *of == request;
         *proof <= at
             && match claim {
-                Claim::Faulty { node, why } => self.has_fault(*node, *why),
+                Claim::Faulty { node, why, cut_from } => self.has_fault(*node, *why, *cut_from),
                 Claim::Balanced(node) => started.via == Some(*node) && !self.is_addressed(),
                 Claim::Forwarded { by, to, why } => self.forwards(*by, *to, *why),
                 Claim::Retried { via } => {
@@ -180,16 +180,17 @@ impl Proof<'_> {
             }
     }
 
-    fn has_fault(&self, node: NodeId, fault: Fault) -> bool {
+    fn has_fault(&self, node: NodeId, fault: FaultKind, cut_from: Option<Endpoint>) -> bool {
         let (raw, at) = (self.raw, self.statement.at);
-        match fault {
-            Fault::Down => raw.process(node, at).is_none(),
-            Fault::Cut(by) => {
+        match (fault, cut_from) {
+            (FaultKind::Crash, None) => raw.process(node, at).is_none(),
+            (FaultKind::Partition, Some(by)) => {
                 let cuts = raw.links(at).cuts;
                 cuts.holds_back(by, node.into()) || cuts.holds_back(node.into(), by)
             }
-            Fault::Paused => raw.machine(node, at).paused,
-            Fault::Slow => raw.machine(node, at).slow > 1,
+            (FaultKind::Pause, None) => raw.machine(node, at).paused,
+            (FaultKind::Slow, None) => raw.machine(node, at).slow > 1,
+            _ => false,
         }
     }
 
@@ -340,18 +341,21 @@ impl Proof<'_> {
         };
         !arrivals.is_empty()
             && match why {
-                Halt::Crashed => {
+                Halt::Fault(FaultKind::Crash) => {
                     *self.event() == TraceEvent::NodeCrashed { node } && owes_response(*proof)
                 }
-                Halt::Paused => raw.machine(node, *at).paused && owes_response(*at),
+                Halt::Fault(FaultKind::Pause) => {
+                    raw.machine(node, *at).paused && owes_response(*at)
+                }
                 Halt::DiskBusy => {
                     matches!(self.event(), TraceEvent::DiskAsked { node: of, .. } if *of == node)
                         && raw.process(node, *at).is_some_and(|start| start < *proof)
                         && owes_response(*at)
                 }
-                Halt::DiskFull => {
+                Halt::Fault(FaultKind::DiskFull) => {
                     matches!(self.event(), TraceEvent::DiskCompleted { node: of, outcome: Outcome::NoRoom, .. } if *of == node)
                 }
+                Halt::Fault(_) => false,
                 Halt::Declined => {
                     raw.has_sent(request, node, &[MessageKind::NotMine], [EventId(0), *at])
                 }

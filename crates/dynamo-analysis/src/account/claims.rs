@@ -4,6 +4,7 @@
 use dynamo_core::effect::Refusal;
 use dynamo_core::message::MessageKind;
 use dynamo_core::{Change, Duration, Endpoint, NodeId};
+use dynamo_sim::script::FaultKind;
 use dynamo_sim::trace::{EventId, Loss};
 
 /// A claim with its proof.
@@ -21,8 +22,8 @@ pub struct Statement {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[expect(missing_docs, reason = "the fields are explained with their claim")]
 pub enum Claim {
-    /// A command had put a node out of order.
-    Faulty { node: NodeId, why: Fault },
+    /// A command had put a node out of order. A partition had cut it off from an endpoint.
+    Faulty { node: NodeId, why: FaultKind, cut_from: Option<Endpoint> },
     /// The load balancer chose this node.
     Balanced(NodeId),
     /// A node forwarded the request.
@@ -76,20 +77,8 @@ pub enum Claim {
     GaveUp(Duration),
 }
 
-/// The lasting effect of a command on a node, the gravest first.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Fault {
-    /// It had crashed.
-    Down,
-    /// A partition separated it from this endpoint.
-    Cut(Endpoint),
-    /// It was paused.
-    Paused,
-    /// It was slowed down.
-    Slow,
-}
-
-/// Why a node forwarded a request.
+/// Why a node forwarded a request. It decides that from what it knows, which excludes the faults
+/// of other nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Forwarding {
     /// It was not a replica of the key.
@@ -108,7 +97,9 @@ pub enum Forwarding {
     Returned(NodeId),
 }
 
-/// What kept a message from its receiver.
+/// What kept a message from its receiver. This is no [`FaultKind`], because it says where the
+/// message is: after one crash, it can be lost, in flight, or waiting for a ring. Chance, a fence
+/// and latency are no faults at all.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[expect(missing_docs, reason = "the fields are explained with their variant")]
 pub enum MessageObstacle {
@@ -136,14 +127,10 @@ pub enum MessageObstacle {
 /// What stopped a node that had a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Halt {
-    /// It crashed.
-    Crashed,
-    /// It was paused.
-    Paused,
+    /// A fault stopped its process, or made its disk refuse the write.
+    Fault(FaultKind),
     /// Its disk had not finished.
     DiskBusy,
-    /// Its disk was full.
-    DiskFull,
     /// It replied that it is not responsible for the key.
     Declined,
     /// It learned that it is fenced.
@@ -194,6 +181,11 @@ pub struct RingCount {
 }
 
 impl Claim {
+    /// A fault of the node itself, which every endpoint meets.
+    pub fn faulty(node: NodeId, why: FaultKind) -> Claim {
+        Claim::Faulty { node, why, cut_from: None }
+    }
+
     /// Whether it says what went wrong, and not only what was needed or achieved.
     pub fn is_cause(&self) -> bool {
         match self {
@@ -235,8 +227,8 @@ impl Claim {
             Claim::Undelivered {
                 why: Lost(Loss::ReceiverDown | Loss::Cut) | Down | Cut | Held,
                 ..
-            } | Claim::Faulty { why: Fault::Down | Fault::Cut(_), .. }
-                | Claim::Halted { why: Halt::Crashed, .. }
+            } | Claim::Faulty { why: FaultKind::Crash | FaultKind::Partition, .. }
+                | Claim::Halted { why: Halt::Fault(FaultKind::Crash), .. }
                 | Claim::Skipped { why: Skip::Suspected | Skip::Tried, .. }
         )
     }

@@ -11,8 +11,9 @@ use dynamo_sim::{Command, Moment, Time, TraceEvent, View};
 use super::past::Past;
 use super::progress::is_pending;
 use super::{
-    Account, Attempt, Claim, End, Failure, Fault, Halt, MessageObstacle, RingCount, Skip, Statement,
+    Account, Attempt, Claim, End, Failure, Halt, MessageObstacle, RingCount, Skip, Statement,
 };
+use crate::condition::{only_delays, refuses_writes};
 
 /// Something that decided a result.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -46,19 +47,18 @@ impl Origin {
 
 /// Whether a longer wait would have ended what a claim describes.
 fn is_only_late(claim: &Claim) -> bool {
-    is_pending(claim)
-        || matches!(
-            claim,
-            Claim::Faulty { why: Fault::Slow, .. }
-                | Claim::Undelivered { why: MessageObstacle::Late { .. }, .. }
-                // A paused node goes on with its request when it resumes.
-                | Claim::Halted { why: Halt::Paused, .. }
-        )
+    match *claim {
+        Claim::Faulty { why, .. } => only_delays(why),
+        Claim::Undelivered { why: MessageObstacle::Late { .. }, .. } => true,
+        // A paused node goes on with its request when it resumes.
+        Claim::Halted { why: Halt::Fault(kind), .. } => kind == FaultKind::Pause,
+        _ => is_pending(claim),
+    }
 }
 
 /// Whether a statement is about a fault that keeps a node from responding at all.
 fn stops_node(statement: &Statement) -> bool {
-    matches!(statement.claim, Claim::Faulty { why, .. } if why != Fault::Slow)
+    matches!(statement.claim, Claim::Faulty { why, .. } if !only_delays(why))
 }
 
 impl Account {
@@ -175,10 +175,10 @@ impl Account {
         // A pause that begins with the end of the wait has not prolonged it.
         let before_end = record_after(Time(until.0.saturating_sub(1)));
         let (why, proof) = match past.pause(node, from, before_end) {
-            Some(pause) => (Fault::Paused, pause),
-            None => (Fault::Slow, past.slowdown(node, at)?),
+            Some(pause) => (FaultKind::Pause, pause),
+            None => (FaultKind::Slow, past.slowdown(node, at)?),
         };
-        Some(Statement { claim: Claim::Faulty { node, why }, proof, at })
+        Some(Statement { claim: Claim::faulty(node, why), proof, at })
     }
 
     /// Follows symptoms back to their faults. Each cause appears once, those of nodes first.
@@ -214,24 +214,22 @@ impl Account {
         if let Claim::Skipped { by, node, why: Skip::StillSuspected } = gravest.claim {
             return past.fault(by, node, gravest.at).filter(stops_node).into_iter().collect();
         }
-        let (Claim::Faulty { node, why }, Some(attempt)) = (&gravest.claim, self.decisive()) else {
+        let (Claim::Faulty { node, why, .. }, Some(attempt)) = (&gravest.claim, self.decisive())
+        else {
             return Vec::new();
         };
         let at = gravest.at;
-        let fault = |why, proof| Statement { claim: Claim::Faulty { node: *node, why }, proof, at };
         let mut all = Vec::new();
         let by = attempt.coordinator;
-        if *why == Fault::Down
-            && let Some(partition) = past.separation(by, *node, at)
-        {
-            all.push(fault(Fault::Cut(by), partition));
+        if *why == FaultKind::Crash {
+            all.extend(past.fault_of_kind(FaultKind::Partition, by, *node, at));
         }
-        if *why == Fault::Slow {
+        if only_delays(*why) {
             return all;
         }
         // A slow node is replaced or awaited like a dead one.
         if self.success().is_some() {
-            all.extend(past.slowdown(*node, at).map(|proof| fault(Fault::Slow, proof)));
+            all.extend(past.fault_of_kind(FaultKind::Slow, by, *node, at));
             return all;
         }
         // It fails a request only if its response misses the deadline, or has raised a suspicion
@@ -250,12 +248,11 @@ impl Account {
     fn start_of_fault(&self, past: Past<'_>, statement: &Statement) -> Option<EventId> {
         let proof = statement.proof;
         match statement.claim {
-            Claim::Faulty { .. } | Claim::Halted { why: Halt::Crashed | Halt::Paused, .. } => {
-                Some(proof)
+            // Its proof is the refused write, which can come long after the fault began.
+            Claim::Halted { node, why: Halt::Fault(kind) } if refuses_writes(kind) => {
+                past.start_of(kind, node, proof)
             }
-            Claim::Halted { node, why: Halt::DiskFull } => {
-                past.start_of(FaultKind::DiskFull, node, proof)
-            }
+            Claim::Faulty { .. } | Claim::Halted { why: Halt::Fault(_), .. } => Some(proof),
             // The fault is over, and the suspicion has outlasted it.
             Claim::Skipped { by, node, why: Skip::Suspected | Skip::StillSuspected } => {
                 // It may even have ended while the node waited for the response that it had cost.
@@ -366,7 +363,7 @@ impl Past<'_> {
             return None;
         };
         let round_trip = 2.0 * self.view.settings.latency.body.p99() * f64::from(times);
-        let claim = Claim::Faulty { node, why: Fault::Slow };
+        let claim = Claim::faulty(node, FaultKind::Slow);
         (round_trip > timeout.as_micros() as f64).then_some(Statement { claim, proof, at })
     }
 
@@ -380,7 +377,7 @@ impl Past<'_> {
             return None;
         }
         let proof = self.slowdown(by, symptom.proof)?;
-        let claim = Claim::Faulty { node: by, why: Fault::Slow };
+        let claim = Claim::faulty(by, FaultKind::Slow);
         Some(Statement { claim, proof, at: symptom.proof })
     }
 }

@@ -4,6 +4,7 @@
 use dynamo_core::message::{MessageKind, MessageName};
 use dynamo_core::{Endpoint, NodeId};
 use dynamo_sim::hold::is_held;
+use dynamo_sim::script::FaultKind;
 use dynamo_sim::trace::EventId;
 
 use super::past::Past;
@@ -33,6 +34,11 @@ fn node(end: Endpoint) -> Option<NodeId> {
 
 pub(super) fn halted(node: NodeId, why: Halt, proof: EventId, at: EventId) -> Statement {
     Statement { claim: Claim::Halted { node, why }, proof, at }
+}
+
+/// The statement for a record in which a disk had no room for the write.
+pub(super) fn refused_write(node: NodeId, proof: EventId, at: EventId) -> Statement {
+    halted(node, Halt::Fault(FaultKind::DiskFull), proof, at)
 }
 
 impl Past<'_> {
@@ -86,8 +92,15 @@ impl Past<'_> {
     /// What has stopped a node since a record.
     pub(super) fn halt(self, node: NodeId, since: EventId, at: EventId) -> Option<Statement> {
         let crash = self.crash(node, at).filter(|crash| *crash > since);
-        let crash = crash.map(|proof| halted(node, Halt::Crashed, proof, at));
-        crash.or_else(|| Some(halted(node, Halt::Paused, self.pause(node, self.time(at), at)?, at)))
+        let crash = crash.map(|proof| halted(node, Halt::Fault(FaultKind::Crash), proof, at));
+        crash.or_else(|| {
+            Some(halted(
+                node,
+                Halt::Fault(FaultKind::Pause),
+                self.pause(node, self.time(at), at)?,
+                at,
+            ))
+        })
     }
 }
 
@@ -143,7 +156,7 @@ impl Account {
     /// Why a node had not finished its disk operations.
     pub(super) fn unfinished(past: Past<'_>, job: &Job, at: EventId) -> Option<Statement> {
         if let Some(refused) = job.refused.filter(|refused| *refused < at) {
-            return Some(halted(job.node, Halt::DiskFull, refused, at));
+            return Some(refused_write(job.node, refused, at));
         }
         let is_busy = job.done.is_none_or(|done| done >= at);
         let busy = || is_busy.then(|| halted(job.node, Halt::DiskBusy, job.first, at));
@@ -241,7 +254,7 @@ impl Account {
             None if by == node.into() => {
                 let refused =
                     self.jobs.iter().filter(|job| job.node == node).find_map(|job| job.refused);
-                return Some(halted(node, Halt::DiskFull, refused.filter(|it| *it < at)?, at));
+                return Some(refused_write(node, refused.filter(|it| *it < at)?, at));
             }
             None => (Skip::Tried, tried?.original),
         };

@@ -6,26 +6,48 @@
 use dynamo_core::collections::map;
 use dynamo_core::{Endpoint, NodeId};
 use dynamo_sim::View;
+use dynamo_sim::script::FaultKind;
 use dynamo_sim::trace::{EventId, Loss, Trace};
 
 use super::past::Past;
 use super::tally::Tally;
-use super::{Account, Claim, Failure, Fault, Halt, MessageObstacle, Skip, Statement};
+use super::{Account, Claim, Failure, Halt, MessageObstacle, Skip, Statement};
 
 impl Past<'_> {
-    /// What keeps a node from serving an endpoint.
+    /// The gravest fault that keeps a node from serving an endpoint.
     pub(super) fn fault(self, by: Endpoint, node: NodeId, at: EventId) -> Option<Statement> {
-        let with = |why| move |proof| Statement { claim: Claim::Faulty { node, why }, proof, at };
-        let crash = self.crash(node, at).filter(|_| self.started(node, at).is_none());
-        crash
-            .map(with(Fault::Down))
-            .or_else(|| self.separation(by, node, at).map(with(Fault::Cut(by))))
-            .or_else(|| self.pause(node, self.time(at), at).map(with(Fault::Paused)))
-            .or_else(|| self.slowdown(node, at).map(with(Fault::Slow)))
+        FaultKind::ALL.into_iter().find_map(|kind| self.fault_of_kind(kind, by, node, at))
+    }
+
+    /// A fault of one kind, if it keeps a node from serving an endpoint.
+    pub(super) fn fault_of_kind(
+        self,
+        kind: FaultKind,
+        by: Endpoint,
+        node: NodeId,
+        at: EventId,
+    ) -> Option<Statement> {
+        let proof = match kind {
+            FaultKind::Crash => self.crash(node, at).filter(|_| self.started(node, at).is_none()),
+            FaultKind::Partition => self.separation(by, node, at),
+            FaultKind::Pause => self.pause(node, self.time(at), at),
+            FaultKind::Slow => self.slowdown(node, at),
+            // The node still serves gets. A write that it refuses is a `Halt`.
+            FaultKind::DiskFull => None,
+            // What these do to a message is a `MessageObstacle`.
+            FaultKind::HeldLinks | FaultKind::BadLink | FaultKind::Message => None,
+            // The node responds as usual, and the diagnosis finds what is wrong with the result.
+            FaultKind::DataLoss
+            | FaultKind::BadSector
+            | FaultKind::Clock
+            | FaultKind::ReusedIdentity => None,
+        }?;
+        let cut_from = (kind == FaultKind::Partition).then_some(by);
+        Some(Statement { claim: Claim::Faulty { node, why: kind, cut_from }, proof, at })
     }
 
     /// The command that blocks a link between an endpoint and a node, in either direction.
-    pub(super) fn separation(self, by: Endpoint, node: NodeId, at: EventId) -> Option<EventId> {
+    fn separation(self, by: Endpoint, node: NodeId, at: EventId) -> Option<EventId> {
         let mut links = [(by, node.into()), (node.into(), by)].into_iter();
         links.find_map(|link| self.block(link, true, at))
     }
@@ -39,7 +61,7 @@ impl Past<'_> {
             }
             Claim::Undelivered { why: MessageObstacle::Late { slow: Some(node) }, .. } => self
                 .fault(node.into(), node, symptom.proof)
-                .filter(|fault| matches!(fault.claim, Claim::Faulty { why: Fault::Slow, .. })),
+                .filter(|fault| matches!(fault.claim, Claim::Faulty { why: FaultKind::Slow, .. })),
             Claim::Undelivered { kind, from, to: Endpoint::Node(node), ref why } => match why {
                 // The receiver of a reply is the coordinator, which the text is not about.
                 _ if !super::fates::is_outbound(kind) => None,
@@ -57,10 +79,7 @@ impl Past<'_> {
 /// One fault for each node, in an order that does not depend on the path of the request.
 pub(super) fn in_order(faults: Vec<Statement>) -> Vec<Statement> {
     let keyed = faults.into_iter().filter_map(|fault| match fault.claim {
-        Claim::Faulty { node, why: Fault::Cut(_) } => {
-            Some(((Fault::Cut(node.into()), node), fault))
-        }
-        Claim::Faulty { node, why } => Some(((why, node), fault)),
+        Claim::Faulty { node, why, .. } => Some(((why, node), fault)),
         _ => None,
     });
     map(keyed).values().cloned().collect()

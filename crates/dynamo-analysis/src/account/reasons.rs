@@ -5,9 +5,10 @@ use dynamo_core::effect::Refusal;
 use dynamo_core::message::MessageKind;
 use dynamo_core::{Endpoint, NodeId, Strictness};
 use dynamo_sim::View;
+use dynamo_sim::script::FaultKind;
 use dynamo_sim::trace::{Doubt, Ended, EventId, Loss, Trace};
 
-use super::fates::{halted, is_request, is_response};
+use super::fates::{halted, is_request, is_response, refused_write};
 use super::past::Past;
 use super::{Account, Attempt, Claim, End, Halt, MessageObstacle, Statement, Transit};
 
@@ -189,7 +190,7 @@ impl Account {
                 all.extend(silent.and_then(|node| past.halt(node, at, result)));
             }
             Some(End::Crashed) => {
-                all.extend(node.map(|node| halted(node, Halt::Crashed, at, result)))
+                all.extend(node.map(|node| halted(node, Halt::Fault(FaultKind::Crash), at, result)))
             }
             Some(End::Rejected(why)) => all = self.rejection(past, attempt, why, at),
             Some(End::Missed) => {
@@ -254,7 +255,7 @@ impl Account {
         for job in &self.jobs {
             if let Some(refused) = job.refused.filter(|_| all.iter().all(|it| it.node != job.node))
             {
-                let reason = halted(job.node, Halt::DiskFull, refused, self.horizon);
+                let reason = refused_write(job.node, refused, self.horizon);
                 all.push(Detour { node: job.node, fallback: None, reason, setbacks: Vec::new() });
             }
         }

@@ -5,7 +5,7 @@ use dynamo_core::{Change, History, NodeId, Store};
 use dynamo_sim::script::FaultKind;
 use dynamo_sim::{View, reach};
 
-use super::faults::{is_active, write_obstacle};
+use super::faults::{is_active, refuses_writes, write_obstacle};
 use super::members::has_departed;
 
 /// The change that no node has completed. One that a node has only missed or forgotten is over.
@@ -40,9 +40,10 @@ impl Stall {
         (!missing.is_empty()).then_some(Stall { change, missing, transfer: None })
     }
 
-    /// Gossip takes any route, but keys need the direct link and room on a disk.
+    /// Gossip takes any route, but keys need the direct link and a disk that stores them.
     fn of_transfer(view: &View) -> Option<Stall> {
-        if reach::are_all_open(&view.links) && !is_active(view, FaultKind::DiskFull) {
+        let mut refusals = FaultKind::ALL.into_iter().filter(|kind| refuses_writes(*kind));
+        if reach::are_all_open(&view.links) && !refusals.any(|kind| is_active(view, kind)) {
             return None;
         }
         let agreed = once_all_have_heard(view);
@@ -50,10 +51,10 @@ impl Stall {
         let mut open = pending.moves.keys().filter(|(giver, _)| !pending.given.contains(giver));
         open.find_map(|&(giver, receiver)| {
             let obstacle = write_obstacle(view, giver, receiver)?;
-            // A full disk still accepts an empty range.
+            // A disk that refuses writes still accepts an empty range.
             let slots = view.nodes.get(&giver)?.disk.keys();
             let mut replicas = slots.filter(|slot| slot.store == Store::Main);
-            let blocks = obstacle != FaultKind::DiskFull
+            let blocks = !refuses_writes(obstacle)
                 || replicas.any(|slot| agreed.new_owners(giver, &slot.key).contains(&receiver));
             blocks.then(|| Stall {
                 change: pending.change.clone(),

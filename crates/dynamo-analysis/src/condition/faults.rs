@@ -12,6 +12,8 @@ struct Symptoms {
     place: Place,
     /// Where it stops a write, if it does.
     barrier: Option<Barrier>,
+    /// Whether its node does all its work, but late.
+    delays: bool,
     /// Whether it can harm a request in which its node takes no part.
     spreads: bool,
 }
@@ -33,16 +35,17 @@ enum Barrier {
 }
 
 fn symptoms(kind: FaultKind) -> Symptoms {
-    let hinders = |place| Symptoms { place, barrier: None, spreads: false };
-    let blocks = |barrier, place| Symptoms { place, barrier: Some(barrier), spreads: false };
-    let spreads = |place| Symptoms { place, barrier: None, spreads: true };
+    let hinders = |place| Symptoms { place, barrier: None, delays: false, spreads: false };
+    let blocks = |barrier, place| Symptoms { barrier: Some(barrier), ..hinders(place) };
+    let delays = |place| Symptoms { delays: true, ..hinders(place) };
+    let spreads = |place| Symptoms { spreads: true, ..hinders(place) };
     match kind {
         FaultKind::Crash => blocks(Barrier::Process, Place::Node(|node| !node.is_up())),
         // A write can have moved to another node before it was lost there.
         FaultKind::DataLoss | FaultKind::BadSector => spreads(Place::Nowhere),
         FaultKind::DiskFull => blocks(Barrier::Disk, Place::Node(|node| node.machine.full)),
         FaultKind::Pause => blocks(Barrier::Process, Place::Node(|node| node.machine.paused)),
-        FaultKind::Slow => hinders(Place::Node(|node| node.machine.slow > 1)),
+        FaultKind::Slow => delays(Place::Node(|node| node.machine.slow > 1)),
         // The rival of a write can have another coordinator.
         FaultKind::Clock => spreads(Place::Node(|node| !node.machine.clock.is_right())),
         FaultKind::ReusedIdentity => hinders(Place::Node(|node| node.machine.reuses)),
@@ -90,6 +93,26 @@ pub fn blocks_writes(kind: FaultKind) -> bool {
     symptoms(kind).barrier.is_some()
 }
 
+/// Whether a fault leaves its node running and reachable, but makes its disk refuse writes.
+pub fn refuses_writes(kind: FaultKind) -> bool {
+    symptoms(kind).barrier == Some(Barrier::Disk)
+}
+
+/// The fault for which a machine's disk refuses writes.
+pub fn write_refusal(state: &NodeView) -> Option<FaultKind> {
+    FaultKind::ALL.into_iter().find(|kind| refuses_writes(*kind) && has_fault(state, *kind))
+}
+
+/// Whether a node with this fault does all its work, but late.
+pub(crate) fn only_delays(kind: FaultKind) -> bool {
+    symptoms(kind).delays
+}
+
+/// Whether a machine has such a fault.
+pub fn is_delayed(state: &NodeView) -> bool {
+    FaultKind::ALL.into_iter().any(|kind| only_delays(kind) && has_fault(state, kind))
+}
+
 /// Whether a fault can harm a request in which its node takes no part.
 pub fn harms_other_nodes(kind: FaultKind) -> bool {
     symptoms(kind).spreads
@@ -113,4 +136,24 @@ pub(crate) fn has_outage(view: &View) -> bool {
     let mut members = view.ring.members().iter().map(|member| member.node);
     !reach::are_all_open(&view.links)
         || members.any(|node| write_obstacle(view, node, node).is_some())
+}
+
+#[cfg(test)]
+mod tests {
+    use dynamo_sim::{Moment, Run, Time};
+
+    use super::*;
+
+    #[test]
+    fn only_a_full_disk_refuses_writes_and_only_a_slow_node_is_delayed() {
+        let script = "setup nodes=5\nat 1s fill n1\nat 1s slow n2 10\nat 1s pause n3\n\
+            at 1s crash n4\nuntil 3s\n";
+        let run = Run::new(script.parse().expect("a script"));
+        let view = run.view_at(Moment::at(Time(2_000_000)));
+
+        let refusals = Vec::from_iter(view.nodes.values().map(|node| write_refusal(node)));
+        assert_eq!(refusals, [Some(FaultKind::DiskFull), None, None, None, None]);
+        let delays = Vec::from_iter(view.nodes.values().map(|node| is_delayed(node)));
+        assert_eq!(delays, [false, true, false, false, false]);
+    }
 }

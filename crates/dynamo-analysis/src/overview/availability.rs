@@ -13,6 +13,7 @@ use dynamo_sim::{View, reach};
 
 use super::inventory::{Inventory, Spoke};
 use super::reach::{Nodes, peers};
+use crate::condition::{is_delayed, write_refusal};
 
 /// How a request would end.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -111,7 +112,8 @@ struct Cluster<'a> {
     /// The distinct ones that the client may be sent to.
     entries: Vec<Coordinator>,
     slow: Nodes,
-    full: Nodes,
+    /// The nodes whose disks refuse writes.
+    refusing: Nodes,
 }
 
 impl<'a> Cluster<'a> {
@@ -130,15 +132,14 @@ impl<'a> Cluster<'a> {
             }
         }
         // A wiped node responds only if it gets the ring in time.
-        let slow = Nodes::matching(view, &|node, it| {
-            it.machine.slow > 1 || reach::is_fetching(view, node)
-        });
+        let slow =
+            Nodes::matching(view, &|node, it| is_delayed(it) || reach::is_fetching(view, node));
         Cluster {
             view,
             nodes,
             entries,
             slow,
-            full: Nodes::matching(view, &|_, it| it.machine.full),
+            refusing: Nodes::matching(view, &|_, it| write_refusal(it).is_some()),
         }
     }
 
@@ -188,7 +189,7 @@ impl<'a> Cluster<'a> {
         let write = |strictness, (it, waves): (Coordinator, u64)| {
             let demand =
                 Demand { needed: settings.quorum.w(), strictness, not_found: NotFound::Counts };
-            let case = (Coordinator { peers: Nodes(it.peers.0 & !self.full.0), ..it }, waves);
+            let case = (Coordinator { peers: Nodes(it.peers.0 & !self.refusing.0), ..it }, waves);
             lists.iter().map(|it| play(it, demand, case, None, 0)).fold(Prediction::Works, Ord::max)
         };
         // A view does not tell whether a coordinator's hint window has ended.
@@ -196,7 +197,7 @@ impl<'a> Cluster<'a> {
             if config.max_hint_window.is_some() { Strictness::Strict } else { strictness };
         let coordinate = |it: Coordinator| {
             // Forwarding can reveal failures before the deadline begins.
-            let informed = Coordinator { suspects: Nodes(!it.peers.0 | self.full.0), ..it };
+            let informed = Coordinator { suspects: Nodes(!it.peers.0 | self.refusing.0), ..it };
             write(at_worst, self.cases(it)[0]).or(write(strictness, (informed, 1)))
         };
         self.over_entries(&|entry| {

@@ -1,7 +1,8 @@
 //! The sentence with which "Why?" opens: the causes of a result, and the rule that made them matter.
 
-use dynamo_analysis::account::{Cause, Claim, Failure, Fault, Halt, RingCount, Skip};
+use dynamo_analysis::account::{Cause, Claim, Failure, Halt, RingCount, Skip};
 use dynamo_core::{Change, Endpoint, Strictness};
+use dynamo_sim::script::FaultKind;
 use dynamo_sim::trace::Trace;
 
 use super::{Clause, Fragment, Words};
@@ -35,7 +36,7 @@ impl Words<'_> {
     }
 
     fn cause(self, cause: &Cause, all: &[Cause]) -> Option<Clause> {
-        let has = |node, why| all.iter().any(|it| it.claim == Claim::Faulty { node, why });
+        let has = |node, why| all.iter().any(|it| it.claim == Claim::faulty(node, why));
         let coordinator = self.account.decisive().map(|attempt| attempt.coordinator);
         let of_coordinator = |node, predicate: &str| {
             Clause::Text(Fragment::plain(format!(
@@ -44,15 +45,19 @@ impl Words<'_> {
             )))
         };
         Some(match (&cause.claim, cause.origin) {
-            (&Claim::Halted { node, why: Halt::Crashed }, _)
+            (&Claim::Halted { node, why: Halt::Fault(FaultKind::Crash) }, _)
                 if coordinator == Some(node.into()) =>
             {
                 of_coordinator(node, "crashed before it responded")
             }
-            (&Claim::Faulty { node, why: Fault::Slow }, _) if coordinator == Some(node.into()) => {
+            (&Claim::Faulty { node, why: FaultKind::Slow, .. }, _)
+                if coordinator == Some(node.into()) =>
+            {
                 of_coordinator(node, "was slow")
             }
-            (&Claim::Faulty { node, why: Fault::Slow }, _) if has(node, Fault::Down) => {
+            (&Claim::Faulty { node, why: FaultKind::Slow, .. }, _)
+                if has(node, FaultKind::Crash) =>
+            {
                 Clause::State(node, "slow even before that")
             }
             (&Claim::Skipped { node, .. }, Some(origin)) => {
@@ -60,7 +65,7 @@ impl Words<'_> {
             }
             // A slow node reads the responses of healthy ones only after its timeout.
             (&Claim::Skipped { by: Endpoint::Node(by), node, why: Skip::Suspected }, None)
-                if has(by, Fault::Slow) =>
+                if has(by, FaultKind::Slow) =>
             {
                 Clause::State(node, "wrongly suspected as a result")
             }

@@ -7,7 +7,7 @@ use dynamo_core::Strictness;
 use dynamo_sim::trace::{Access, Loss};
 
 use super::Words;
-use crate::phrases::refusal;
+use crate::phrases::{ObstacleWords, refusal};
 
 impl Words<'_> {
     /// A claim in full, without its last full stop.
@@ -16,8 +16,8 @@ impl Words<'_> {
         let (verb, letter, needed, client) =
             (self.verb(), self.letter(), started.needed, started.request.client);
         match claim {
-            Claim::Faulty { node, why } => {
-                format!("{} was {}", self.name(*node), self.state(*node, *why))
+            Claim::Faulty { node, why, cut_from } => {
+                format!("{} was {}", self.name(*node), self.state(*node, *why, *cut_from))
             }
             Claim::Balanced(node) => {
                 format!("The load balancer sent the {verb} to {}", self.name(*node))
@@ -98,11 +98,9 @@ impl Words<'_> {
             ),
             Claim::Halted { node, why } => {
                 let rest = match why {
-                    Halt::Crashed => " crashed before it responded",
-                    Halt::Paused => " was paused before it responded",
+                    Halt::Fault(kind) => ObstacleWords::of(*kind).halt_in_full,
                     Halt::DiskBusy if self.account.is_get() => " was still reading from its disk",
                     Halt::DiskBusy => "’s disk had not finished",
-                    Halt::DiskFull => "’s disk was full, so it could not store the write",
                     Halt::Declined => " replied that it does not own the key",
                     Halt::Fenced => " was fenced as a former member, and abandoned the request",
                 };

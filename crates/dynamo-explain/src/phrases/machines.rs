@@ -62,6 +62,11 @@ pub fn worst_fault(view: &NodeView) -> Option<&'static str> {
     fault_signs(view).into_iter().find_map(|sign| sign.brief)
 }
 
+/// A fault of a running machine as a clause: `its disk is full`.
+pub fn fault_clause(view: &NodeView, kind: FaultKind) -> Option<String> {
+    FaultWords::of(kind, None).sign.map(|sign| (sign.said)(view))
+}
+
 /// The signs of a machine's faults, the worst first.
 fn fault_signs(view: &NodeView) -> Vec<SignWords> {
     let faults = FaultKind::ALL.into_iter().filter(|kind| has_fault(view, *kind));

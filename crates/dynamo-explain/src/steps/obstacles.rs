@@ -1,14 +1,14 @@
 //! Why a command does less than its reader expects. No record says so, but the state does.
 
-use dynamo_analysis::condition::{Stall, write_obstacle};
+use dynamo_analysis::condition::{Stall, refuses_writes, write_obstacle};
 use dynamo_core::message::MessageName;
 use dynamo_core::{Change, ClientId, NodeId, Timer};
 use dynamo_sim::reach::{Sides, entries, is_running};
-use dynamo_sim::script::{Driven, FaultKind, Workload};
+use dynamo_sim::script::{Driven, Workload};
 use dynamo_sim::{Setup, View, english};
 
 use super::narrator::named;
-use crate::phrases::{Names, members, obstacle_predicate};
+use crate::phrases::{Names, ObstacleWords, members, obstacle_predicate};
 
 /// Why a stall blocks all changes, for the views that have room to say so.
 pub const EVERY_MEMBER: &str =
@@ -39,10 +39,10 @@ pub fn waits(view: &View, change: &Change, stall: &Stall) -> String {
 pub fn failed_transfer(view: &View, stall: &Stall) -> Option<String> {
     let (giver, obstacle) = stall.transfer?;
     let (giver, receiver) = (view.name(giver), named(view, stall.missing.iter().copied()));
-    if obstacle == FaultKind::DiskFull {
-        return Some(format!("{receiver} has no room for the keys of {giver}"));
-    }
-    Some(format!("{giver} cannot send its keys to {receiver}"))
+    Some(match ObstacleWords::of(obstacle).refusal {
+        Some(refusal) => format!("{receiver} {refusal} the keys of {giver}"),
+        None => format!("{giver} cannot send its keys to {receiver}"),
+    })
 }
 
 /// Says so if a node's manual repair waits for a peer that cannot respond.
@@ -50,10 +50,9 @@ pub fn repair_wait(view: &View, node: NodeId) -> Option<String> {
     let state = view.nodes.get(&node).filter(|state| state.timers.contains_key(&Timer::Repair))?;
     let (peer, _) = state.exchange?;
     let fault = write_obstacle(view, node, peer)?;
-    // A full disk responds until it is sent a key.
+    // A node whose disk refuses writes responds until it is sent a key.
     let is_of_peer = |name: &MessageName| [name.from, name.to].contains(&peer.into());
-    if fault == FaultKind::DiskFull && view.flights.values().any(|flight| is_of_peer(&flight.name))
-    {
+    if refuses_writes(fault) && view.flights.values().any(|flight| is_of_peer(&flight.name)) {
         return None;
     }
     let (name, peer) = (view.name(node), view.name(peer));
@@ -61,9 +60,9 @@ pub fn repair_wait(view: &View, node: NodeId) -> Option<String> {
 }
 
 /// A node deletes a key that has moved only after every replica has stored it once more.
-pub(crate) fn kept_copy(holder: &str, what: &str, full: &str) -> String {
+pub(crate) fn kept_copy(holder: &str, what: &str, replica: &str) -> String {
     format!(
-        "{holder} keeps its old copy of {what}, because {full} is full and cannot confirm its own."
+        "{holder} keeps its old copy of {what}, because {replica} is full and cannot confirm its own."
     )
 }
 

@@ -3,9 +3,11 @@
 use dynamo_analysis::account::{
     Attempt, Claim, Contact, End, Forwarding, Halt, MessageObstacle, RingCount, Skip,
 };
+use dynamo_analysis::condition::refuses_writes;
 use dynamo_analysis::quorums::Quorums;
 use dynamo_core::message::MessageKind::{GetReply, PutReply};
 use dynamo_core::{Endpoint, NodeId, Strictness};
+use dynamo_sim::script::FaultKind;
 use dynamo_sim::trace::{Loss, timeouts};
 
 use super::{State, WhyLine, WhyStep, Writer};
@@ -147,7 +149,10 @@ impl Writer<'_> {
                     };
                     line.add(template, &[self.node(by, ""), target(to)]);
                     if why == Forwarding::DiskFull {
-                        self.note(step, &Claim::Halted { node: by, why: Halt::DiskFull });
+                        self.note(
+                            step,
+                            &Claim::Halted { node: by, why: Halt::Fault(FaultKind::DiskFull) },
+                        );
                     }
                 }
                 _ => {}
@@ -303,7 +308,7 @@ impl Writer<'_> {
         }
         self.tell_failure(&mut step);
         for &(node, why) in self.delay.iter().flat_map(|delay| &delay.awaited) {
-            self.note(&mut step, &Claim::Faulty { node, why });
+            self.note(&mut step, &Claim::faulty(node, why));
         }
         if self.was_rejected() && self.has_failed() && step.lines.is_empty() {
             (step.state, step.record) = (State::Skipped, None);
@@ -314,18 +319,24 @@ impl Writer<'_> {
     /// What else has kept the request from a success, and how its client learned that.
     fn tell_failure(&self, step: &mut WhyStep) {
         for claim in &self.failure {
-            if matches!(
+            // A refused write belongs to the step in which it was to be stored.
+            let has_stopped = matches!(
+                claim,
+                Claim::Halted { why: Halt::Fault(kind), .. } if !refuses_writes(*kind)
+            );
+            let is_other_reason = matches!(
                 claim,
                 Claim::Uncounted { .. }
                     | Claim::TooFewReplicas { .. }
-                    | Claim::Halted { why: Halt::Crashed | Halt::Paused | Halt::Fenced, .. }
+                    | Claim::Halted { why: Halt::Fenced, .. }
                     | Claim::Undelivered { kind: GetReply | PutReply, .. }
                     | Claim::Altered { .. }
                     | Claim::Stored { .. }
                     | Claim::Unsure(_)
                     | Claim::NoRing
                     | Claim::GaveUp(_)
-            ) {
+            );
+            if has_stopped || is_other_reason {
                 self.note(step, claim);
             } else {
                 // Only another coordinator has run into this fault.

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use dynamo_analysis::account::{Attempt, Claim, Fault};
+use dynamo_analysis::account::{Attempt, Claim};
 use dynamo_analysis::replicas::Notation;
 use dynamo_core::clock::Dot;
 use dynamo_core::{Endpoint, Key, NodeId, Operation, Outcome, RequestId, Versions};
@@ -11,8 +11,8 @@ use dynamo_sim::{TraceEvent, View};
 
 use super::{WhyStep, Writer};
 use crate::claims::Words;
-use crate::phrases::Names;
 use crate::phrases::clocks::version_clock;
+use crate::phrases::{Names, ObstacleWords};
 
 /// Further versions are only counted.
 const MOST_VERSIONS: usize = 4;
@@ -118,13 +118,8 @@ impl Writer<'_> {
     /// A node that may have been absent. A fault of its own becomes part of its label.
     pub(super) fn troubled(&self, id: NodeId, remark: &str, trouble: Option<&Claim>) -> WhyLine {
         let fault = match trouble {
-            Some(claim @ Claim::Faulty { node, why }) if *node == id && self.mention(claim) => {
-                match why {
-                    Fault::Down => " down",
-                    Fault::Cut(_) => " cut off",
-                    Fault::Paused => " paused",
-                    Fault::Slow => " slow",
-                }
+            Some(claim @ Claim::Faulty { node, why, .. }) if *node == id && self.mention(claim) => {
+                ObstacleWords::of(*why).label
             }
             _ => "",
         };

@@ -1,13 +1,13 @@
 //! The hints that wait, and the replicas that stay out of date, with their causes.
 
 use dynamo_analysis::condition::survey::{Gap, Survey};
-use dynamo_analysis::condition::{is_affected, write_obstacle};
+use dynamo_analysis::condition::{write_obstacle, write_refusal};
 use dynamo_core::{ClientId, Key, NodeId, RequestId, Store, Timer};
+use dynamo_explain::phrases::machines::fault_clause;
 use dynamo_explain::phrases::obstacle_predicate;
 use dynamo_explain::steps::obstacles::repair_wait;
 use dynamo_explain::steps::versions;
 use dynamo_sim::reach::{are_connected, is_running};
-use dynamo_sim::script::FaultKind;
 use dynamo_sim::trace::DiskFault;
 use dynamo_sim::{Command, Moment, TraceEvent, View, english};
 
@@ -99,13 +99,13 @@ pub(super) fn replicas(
         let gap = own.iter().find(|gap| Some(gap.key) == focus).unwrap_or(&own[0]);
         let (name, key) = (view.name(node), quoted(gap.key));
         let mut remedies = Vec::new();
-        let has_room = !is_affected(view, node, FaultKind::DiskFull);
+        let can_store = write_refusal(&view.nodes[&node]).is_none();
         let get_helps = gap.has_prompt_source && view.settings.config.read_repair;
-        if has_room && get_helps && !awaits_read_repair(view, gap) {
+        if can_store && get_helps && !awaits_read_repair(view, gap) {
             let get = get_through(client, gap.key, node);
             remedies.push(Remedy::new(format!("Get {key} to repair {name}"), get).labelled("Get"));
         }
-        if has_room && own.iter().any(|gap| gap.has_source) {
+        if can_store && own.iter().any(|gap| gap.has_source) {
             let repair = Remedy::new(format!("Anti-entropy on {name}"), Command::Repair(node));
             remedies.push(repair.labelled("Anti-entropy"));
         }
@@ -152,10 +152,11 @@ fn lack(run: &SharedRun, view: &View, gap: &Gap<'_>, keys: usize, focus: Option<
 
 /// Why hinted handoff does not close a gap.
 fn cause(view: &View, gap: &Gap<'_>) -> String {
+    let state = &view.nodes[&gap.node];
+    if let Some(refusal) = write_refusal(state).and_then(|kind| fault_clause(state, kind)) {
+        return format!("Nothing can repair it while {refusal}.");
+    }
     match gap.hint {
-        _ if is_affected(view, gap.node, FaultKind::DiskFull) => {
-            "Nothing can repair it while its disk is full.".into()
-        }
         _ if awaits_read_repair(view, gap) => {
             "Read repair waits for late replies. Press Play.".into()
         }

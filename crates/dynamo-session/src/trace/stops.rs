@@ -6,7 +6,7 @@ mod effects;
 pub(crate) mod script;
 
 use dynamo_analysis::causality::Question;
-use dynamo_analysis::condition::settling;
+use dynamo_analysis::condition::{is_delayed, settling};
 use dynamo_analysis::overview::Mode;
 use dynamo_core::{ClientId, Duration};
 use dynamo_explain::steps::{RunStep, explanation};
@@ -155,7 +155,7 @@ fn is_needless_hint_left(run: &SharedRun, end: Moment, awaited: &Awaited) -> boo
                     .and_then(|it| it.replica(key))
                     .is_some_and(|it| it.includes(hint))
             };
-            view.nodes.get(&owner).is_some_and(|it| it.machine.slow > 1)
+            view.nodes.get(&owner).is_some_and(|state| is_delayed(state))
                 && view.primaries(key).into_iter().all(has_it)
         })
 }

@@ -2,9 +2,10 @@
 //!
 //! The critical path says what it waited for. Its account says why the faster nodes were missing.
 
-use dynamo_analysis::account::{Account, Cause, Claim, Detour, Fault, Statement};
+use dynamo_analysis::account::{Account, Cause, Claim, Detour, Statement};
 use dynamo_analysis::inspect::cost::{Awaited, WaitingPeriod, waits};
 use dynamo_core::{Duration, Endpoint, NodeId, Timer};
+use dynamo_sim::script::FaultKind;
 use dynamo_sim::trace::Trace;
 use dynamo_sim::{View, english};
 
@@ -20,7 +21,7 @@ pub(crate) struct Delay<'a> {
     /// What decided it.
     pub causes: Vec<Cause>,
     /// The slow or paused nodes that the request waited for, with that fault.
-    pub awaited: Vec<(NodeId, Fault)>,
+    pub awaited: Vec<(NodeId, FaultKind)>,
     has_timed_out: bool,
     /// The fallbacks that counted.
     fallbacks: Vec<NodeId>,
@@ -97,7 +98,7 @@ impl<'a> Delay<'a> {
     /// The coordinator, if the request waited because that was slow.
     pub(crate) fn slow_coordinator(&self) -> Option<NodeId> {
         let Endpoint::Node(node) = self.account.success()?.coordinator else { return None };
-        self.awaited.contains(&(node, Fault::Slow)).then_some(node)
+        self.awaited.contains(&(node, FaultKind::Slow)).then_some(node)
     }
 
     /// The slow or paused nodes whose responses the coordinator waited for.
@@ -144,7 +145,7 @@ pub fn remark(trace: &Trace, view: &View, account: &Account) -> Option<String> {
 }
 
 /// Those of the awaited nodes that responded to the coordinator in time, apart from itself.
-fn replicas_among(awaited: &[(NodeId, Fault)], account: &Account) -> Vec<NodeId> {
+fn replicas_among(awaited: &[(NodeId, FaultKind)], account: &Account) -> Vec<NodeId> {
     let Some(attempt) = account.success() else { return Vec::new() };
     let responders = attempt.responders().into_iter().map(|contact| contact.replica.node);
     let is_awaited = |node: &NodeId| awaited.iter().any(|(other, _)| other == node);
@@ -167,7 +168,7 @@ fn hindrances(trace: &Trace, view: &View, wait: &WaitingPeriod) -> Vec<Statement
         Awaited::Message(_, from, to) => {
             // A message that has left does not wait for a paused sender.
             let is_slow =
-                |it: &Statement| matches!(it.claim, Claim::Faulty { why: Fault::Slow, .. });
+                |it: &Statement| matches!(it.claim, Claim::Faulty { why: FaultKind::Slow, .. });
             of(from).filter(is_slow).into_iter().chain(of(to)).collect()
         }
         Awaited::Disk(node) => Vec::from_iter(of(node.into())),
@@ -175,10 +176,10 @@ fn hindrances(trace: &Trace, view: &View, wait: &WaitingPeriod) -> Vec<Statement
     }
 }
 
-fn faulty_nodes(statements: &[Statement]) -> Vec<(NodeId, Fault)> {
+fn faulty_nodes(statements: &[Statement]) -> Vec<(NodeId, FaultKind)> {
     let mut all = Vec::new();
     for statement in statements {
-        if let Claim::Faulty { node, why } = statement.claim
+        if let Claim::Faulty { node, why, .. } = statement.claim
             && !all.contains(&(node, why))
         {
             all.push((node, why));

@@ -1,10 +1,9 @@
 //! Why a request failed or was late.
 
-use std::mem::discriminant;
-
-use dynamo_analysis::account::{Account, Claim, Fault};
+use dynamo_analysis::account::{Account, Claim};
 use dynamo_core::Strictness;
 use dynamo_core::effect::Refusal;
+use dynamo_sim::script::FaultKind;
 use dynamo_sim::trace::{Doubt, Ended, Trace};
 use dynamo_sim::{View, english};
 
@@ -26,7 +25,7 @@ pub(super) fn failure(
     let (client, verb) = (account.started.request.client, words.verb());
     // Of two faults, either alone would be a false explanation.
     let mut faults = failure.causes.iter().filter_map(|cause| match &cause.claim {
-        Claim::Faulty { why, .. } => Some(discriminant(why)),
+        Claim::Faulty { why, .. } => Some(why),
         _ => None,
     });
     let are_faults = faults.next().is_some_and(|first| faults.any(|other| other != first));
@@ -74,7 +73,7 @@ pub(super) fn delay(trace: &Trace, view: &View, account: &Account) -> Option<Str
     let delay = Delay::of(trace, view, account)?;
     let words = Words::of(account, view);
     let detour = delay.hidden_detour();
-    let slow = delay.awaited.iter().find(|(_, fault)| *fault == Fault::Slow);
+    let slow = delay.awaited.iter().find(|(_, fault)| *fault == FaultKind::Slow);
     // The picture shows a crash or a partition by itself.
     if detour.is_none() && slow.is_none() {
         return None;

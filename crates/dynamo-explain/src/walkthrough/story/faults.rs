@@ -1,5 +1,6 @@
 //! The steps of a story that are no request: faults, their ends, and what the cluster does by itself.
 
+use dynamo_analysis::condition::refuses_writes;
 use dynamo_analysis::writes::{EndedWrite, Fate};
 use dynamo_check::audit::Flag;
 use dynamo_core::id::{Subject, TaskKind};
@@ -179,10 +180,10 @@ impl Author<'_> {
         vec![WhyLine::of(template, &[self.clocks(&[value]), nodes])]
     }
 
-    /// If a record fills a disk: the first write that then failed to bring it the missed version.
+    /// If a record makes a disk refuse writes: the first that failed to bring it the missed version.
     fn refused_write(&self, id: EventId) -> Option<WhyLine> {
         let TraceEvent::CommandApplied { command, .. } = self.event(id)? else { return None };
-        if command.started_fault() != Some(FaultKind::DiskFull) {
+        if !command.started_fault().is_some_and(refuses_writes) {
             return None;
         }
         let node = command.faulty_node()?;
