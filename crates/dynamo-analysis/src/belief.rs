@@ -101,6 +101,12 @@ pub fn believed(view: &View, eyes: NodeId) -> View {
     believed
 }
 
+/// The running nodes that suspect a node.
+pub fn suspecters(view: &View, node: NodeId) -> Vec<NodeId> {
+    let running = view.nodes.iter().filter(|(_, state)| state.is_up());
+    running.filter(|(_, state)| state.suspects.contains_key(&node)).map(|(id, _)| *id).collect()
+}
+
 #[cfg(test)]
 mod tests {
     use dynamo_testkit::{at, run};

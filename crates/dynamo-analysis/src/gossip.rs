@@ -37,6 +37,12 @@ impl Spread {
     pub fn is_in_effect(&self) -> bool {
         self.phase >= Phase::Switching
     }
+
+    /// Whether a node knows the change; none if it need not.
+    pub fn is_known_to(&self, node: NodeId) -> Option<bool> {
+        let knows = self.informed.contains(&node);
+        (knows || self.uninformed.contains(&node)).then_some(knows)
+    }
 }
 
 /// The latest membership change that any node has stored.

@@ -1,8 +1,10 @@
-//! The node that a message is meant for.
+//! The node or the request that a message is meant for.
 
 use dynamo_core::id::{Subject, TaskKind};
+use dynamo_core::message::MessageName;
 use dynamo_core::{Endpoint, Message, NodeId, Store};
 use dynamo_sim::View;
+use dynamo_sim::trace::Access;
 use dynamo_sim::view::Flight;
 
 /// Whom a message's content belongs to, if it is a hint: on its way to the fallback that keeps it,
@@ -31,4 +33,10 @@ pub fn behind_held(view: &View, flight: &Flight) -> Option<NodeId> {
     let Endpoint::Node(node) = flight.name.to else { return None };
     let is_replica = flight.message.as_write()?.slot.store == Store::Main;
     (is_replica && view.nodes.get(&node)?.is_up()).then_some(node)
+}
+
+/// Whether a message belongs to a client's get.
+pub fn is_of_get(view: &View, name: &MessageName) -> bool {
+    let Subject::Request(id) = &name.subject else { return false };
+    view.requests.get(id).is_some_and(|it| matches!(it.started.access, Access::Get { .. }))
 }

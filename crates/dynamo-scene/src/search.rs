@@ -2,15 +2,14 @@
 
 mod spacing;
 
-use dynamo_analysis::inspect::search::{Level, Search, is_past};
+use dynamo_analysis::inspect::search::{Level, Reconciliation, Search, is_past};
 use dynamo_analysis::letters::{Letters, is_own_label};
 use dynamo_analysis::replicas::Notation;
-use dynamo_analysis::replicas::duplicates::dots_of;
 use dynamo_core::wire::Hash;
 use dynamo_core::{Versioning, Versions};
 use dynamo_explain::excerpt;
 use dynamo_explain::phrases::clocks::{distinguishing_clock, version_clock};
-use dynamo_explain::phrases::search::{brief_headline, headline};
+use dynamo_explain::phrases::search::{brief_headline, headline, verdict};
 use dynamo_explain::phrases::text::isolated;
 use dynamo_explain::phrases::{Names, listed};
 use dynamo_sim::trace::Trace;
@@ -272,25 +271,10 @@ impl Painter<'_> {
         let (letters, names) = (Letters::of(view, Some(key)), Names::of(view));
         let (notation, values) = (Notation::of(trace, view, key), excerpt::values(view, key));
         let list = |it: &[usize]| listed(&names.versions(&letters, it));
-        let mut merged = had[0].clone();
-        merged.merge(&had[1]);
-        let kept = letters.versions(&merged);
-        let mut replaced = [letters.versions(&had[0]), letters.versions(&had[1])].concat();
-        replaced.retain(|it| !kept.contains(it));
+        let reconciliation = Reconciliation::of(had, &letters);
+        let merged = &reconciliation.merged;
         let both = [&had[0], &had[1]];
-        let clock_count =
-            |number: usize| letters.put(number).map_or(0, |put| dots_of(&both, put).len());
-        let verdict = match (&kept[..], &replaced[..]) {
-            ([only], []) if clock_count(*only) > 1 => {
-                format!("{} has {} clocks", list(&kept), clock_count(*only))
-            }
-            ([_], []) => format!("{} is copied", list(&kept)),
-            (_, []) => format!("{} siblings are kept", kept.len()),
-            ([_], _) => format!("{} replaces {}", list(&kept), list(&replaced)),
-            // The sets do not record which of several siblings superseded a version.
-            (_, [_]) => format!("{} is superseded", list(&replaced)),
-            _ => format!("{} are superseded", list(&replaced)),
-        };
+        let verdict = verdict(&reconciliation, had, &letters, names);
         let heading = match view.settings.config.versions {
             _ if had.iter().any(Versions::is_empty) => "One node lacks it",
             Versioning::Dotted | Versioning::Clocks => "Its clocks decide",
@@ -303,7 +287,7 @@ impl Painter<'_> {
         let room = (self.width - MARGIN - self.left).min(520.0);
         let (width, middle) = (room * 0.43, self.middle());
         let is_repaired = is_past(self.search.repaired, self.events);
-        let shown = [0, 1].map(|side| if is_repaired { &merged } else { &had[side] });
+        let shown = [0, 1].map(|side| if is_repaired { merged } else { &had[side] });
         let rows = shown[0].siblings().len().max(shown[1].siblings().len()).clamp(1, SIBLINGS);
         let detail = self.spacing.detail;
         let is_one_line = detail == CardDetail::OneLine;
@@ -314,7 +298,7 @@ impl Painter<'_> {
             let card = Area::new(centre, (width, height));
             self.canvas.add("replica-card", card.shape(9.0));
             let (at, is_stale) =
-                (Point::new(card.left() + 8.0, y + 1.0), !had[side].includes(&merged));
+                (Point::new(card.left() + 8.0, y + 1.0), !had[side].includes(merged));
             let name_room = if is_one_line { width / 2.0 } else { width - 60.0 };
             let name = cut(&view.name(self.search.nodes[side]), name_room);
             let indent = if is_one_line { text_width(&name, 14.0) + 6.0 } else { 0.0 };

@@ -39,6 +39,7 @@ use std::cell::OnceCell;
 use dynamo_analysis::belief;
 use dynamo_analysis::overview::Overview;
 use dynamo_analysis::pick::Pick;
+use dynamo_analysis::preference::Walk;
 use dynamo_analysis::quorums::Quorums;
 use dynamo_analysis::requests::trail::Trail;
 use dynamo_analysis::wait::TimerWait;
@@ -52,7 +53,6 @@ use crate::shape::Item;
 use board::Board;
 use overview::spokes::Spokes;
 use parts::chip::Texts;
-use parts::preference::Walk;
 use parts::room::{Room, Taken};
 use parts::scene::Scene;
 

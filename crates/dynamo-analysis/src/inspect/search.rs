@@ -10,6 +10,7 @@ use dynamo_sim::trace::EventId;
 use dynamo_sim::{Moment, Run, TraceEvent, View};
 
 use super::exchange::Exchange;
+use crate::letters::Letters;
 use crate::writes::EndedWrite;
 
 /// A comparison of two nodes' trees, along the path to one key.
@@ -262,5 +263,27 @@ impl Search {
     /// The number of keys in the tree.
     pub fn keys(&self) -> usize {
         self.levels[0].cells.iter().map(|(keys, _)| keys.len()).sum()
+    }
+}
+
+/// What the merge of two replicas does with their versions.
+pub struct Reconciliation {
+    /// What both store afterwards.
+    pub merged: Versions,
+    /// The numbers of those versions.
+    pub kept: Vec<usize>,
+    /// The numbers of the versions that they supersede.
+    pub replaced: Vec<usize>,
+}
+
+impl Reconciliation {
+    /// That of the replicas which two nodes had.
+    pub fn of(had: &[Versions; 2], letters: &Letters) -> Self {
+        let mut merged = had[0].clone();
+        merged.merge(&had[1]);
+        let kept = letters.versions(&merged);
+        let mut replaced = [letters.versions(&had[0]), letters.versions(&had[1])].concat();
+        replaced.retain(|number| !kept.contains(number));
+        Reconciliation { merged, kept, replaced }
     }
 }

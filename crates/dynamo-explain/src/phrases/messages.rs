@@ -3,9 +3,11 @@
 use std::fmt::Display;
 
 use dynamo_analysis::letters::Letters;
+use dynamo_analysis::messages::is_of_get;
 use dynamo_core::id::{Subject, TaskKind};
 use dynamo_core::message::{Hop, MessageKind, MessageName};
 use dynamo_core::{Message, Store};
+use dynamo_sim::View;
 use dynamo_sim::script::Quoted;
 use dynamo_sim::trace::Loss;
 
@@ -172,6 +174,18 @@ pub fn loss(why: Loss) -> &'static str {
 /// The tooltip of a message that did not arrive.
 pub fn lost_message(words: impl Display, why: impl Display) -> String {
     format!("Lost: {words}. {why}")
+}
+
+/// The mechanism that sends a write, unless that is a client's put.
+pub fn mechanism(view: &View, name: &MessageName, message: &Message) -> Option<&'static str> {
+    Some(match &message.as_write()?.subject {
+        Subject::Task(task) => match task.kind {
+            TaskKind::Handoff { .. } => "hinted handoff",
+            TaskKind::Repair { .. } | TaskKind::Exchange(_) => "anti-entropy",
+            _ => "transfer",
+        },
+        _ => is_of_get(view, name).then_some("read repair")?,
+    })
 }
 
 #[cfg(test)]

@@ -79,6 +79,11 @@ impl<'a> Names<'a> {
         listed(&names)
     }
 
+    /// The same for nodes alone.
+    pub fn nodes(self, nodes: &[NodeId]) -> String {
+        listed(&nodes.iter().map(|node| self.node(*node)).collect::<Vec<_>>())
+    }
+
     /// A command in script syntax: `crash B`.
     pub fn command(self, command: &Command) -> String {
         let layout = self.layout.cloned().unwrap_or_default();

@@ -1,7 +1,8 @@
 //! Phrases that the pictures, views and captions of All keys and Gossip share.
 
 use dynamo_analysis::condition::has_departed;
-use dynamo_analysis::overview::{GossipHop, Mode, Outage, Prediction, Predictions, Refuges};
+use dynamo_analysis::overview::inventory::State;
+use dynamo_analysis::overview::{GossipHop, Mode, Outage, Prediction, Predictions, Refuges, Spoke};
 use dynamo_core::{Change, Strategy};
 use dynamo_sim::{View, english};
 
@@ -76,4 +77,22 @@ pub fn working_keys(predictions: &Predictions) -> String {
         (certain, 0) => certain.to_string(),
         (certain, more) => format!("{certain}–{}", certain + more),
     }
+}
+
+/// The state of a node's part of a key.
+pub fn state_word(state: State) -> &'static str {
+    match state {
+        State::Current => "current",
+        State::Sibling => "sibling",
+        State::Stale => "stale",
+        State::Updating => "updating",
+        State::Missing => "missing",
+        State::Awaited => "awaited",
+        State::Hint => "hint",
+    }
+}
+
+/// What follows the name of a key whose nodes store only its tombstone.
+pub fn deletion(spoke: &Spoke) -> &'static str {
+    if spoke.is_deleted { " (deleted)" } else { "" }
 }

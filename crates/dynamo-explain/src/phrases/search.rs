@@ -1,11 +1,14 @@
 //! The headline and the legend of a search through two Merkle trees (4.7).
 
 use dynamo_analysis::inspect::exchange::Exchange;
-use dynamo_analysis::inspect::search::{Search, is_past};
+use dynamo_analysis::inspect::search::{Reconciliation, Search, is_past};
+use dynamo_analysis::letters::Letters;
+use dynamo_analysis::replicas::duplicates::dots_of;
+use dynamo_core::Versions;
 use dynamo_core::fact::ExchangeEnd;
 use dynamo_sim::{View, english};
 
-use super::key_words;
+use super::{Names, key_words, listed};
 
 /// Which keys the tree covers, and how to read it.
 pub fn legend(search: &Search, view: &View) -> String {
@@ -85,5 +88,29 @@ fn result(search: &Search, view: &View, events: usize, is_brief: bool) -> String
             }
         }
         Some(_) => format!("The exchange of {one} and {other} broke off"),
+    }
+}
+
+/// What becomes of the versions that two replicas had: `B replaces A`.
+pub fn verdict(
+    reconciliation: &Reconciliation,
+    had: &[Versions; 2],
+    letters: &Letters,
+    names: Names<'_>,
+) -> String {
+    let Reconciliation { kept, replaced, .. } = reconciliation;
+    let list = |numbers: &[usize]| listed(&names.versions(letters, numbers));
+    let both = [&had[0], &had[1]];
+    let clock_count = |number| letters.put(number).map_or(0, |put| dots_of(&both, put).len());
+    match (&kept[..], &replaced[..]) {
+        ([only], []) if clock_count(*only) > 1 => {
+            format!("{} has {} clocks", list(kept), clock_count(*only))
+        }
+        ([_], []) => format!("{} is copied", list(kept)),
+        (_, []) => format!("{} siblings are kept", kept.len()),
+        ([_], _) => format!("{} replaces {}", list(kept), list(replaced)),
+        // The sets do not record which of several siblings superseded a version.
+        (_, [_]) => format!("{} is superseded", list(replaced)),
+        _ => format!("{} are superseded", list(replaced)),
     }
 }

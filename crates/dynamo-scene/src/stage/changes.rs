@@ -1,26 +1,20 @@
 //! Marks the nodes that know a membership change which is spreading (4.8.1).
 
 use dynamo_analysis::pick::Pick;
-use dynamo_core::NodeId;
 
 use super::parts::scene::Scene;
 use super::tiles::tile::Tile;
 use crate::mark::{question, tick};
 use crate::shape::{Item, Point, Shape};
 
-/// Whether a node knows the change that is spreading; none if it is not concerned.
-pub(super) fn knows(scene: &Scene<'_>, node: NodeId) -> Option<bool> {
-    let spread = scene.spread.as_ref()?;
-    let knows = spread.informed.contains(&node);
-    (knows || spread.uninformed.contains(&node)).then_some(knows)
-}
-
 /// Marks the nodes that know the change and those that do not, at a corner of their tiles.
 pub(super) fn paint_marks(scene: &Scene<'_>, tiles: &[Tile], items: &mut Vec<Item>) {
+    let Some(spread) = &scene.spread else { return };
     for tile in tiles {
         let Pick::Node(node) = tile.content.pick else { continue };
         // On a row of dots, the marks would cover each other.
-        let Some(knows) = knows(scene, node).filter(|_| !scene.plan.emphasis.is_dot(node)) else {
+        let Some(knows) = spread.is_known_to(node).filter(|_| !scene.plan.emphasis.is_dot(node))
+        else {
             continue;
         };
         let radius = if tile.detail.has_body() { 7.5 } else { 4.5 };

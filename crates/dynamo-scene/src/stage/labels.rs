@@ -2,6 +2,7 @@
 
 use dynamo_analysis::belief::Difference;
 use dynamo_core::{Endpoint, Ring, Strategy};
+use dynamo_explain::phrases::descriptions::side_label;
 use dynamo_sim::english;
 
 use super::parts::room::{Room, beside, edges, inward, touching};
@@ -17,7 +18,6 @@ use crate::layout::detail::Detail;
 use crate::layout::nodes::Form;
 use crate::layout::plan::Plan;
 use crate::shape::{Item, Point};
-use crate::stage::parts::scene::side_label;
 
 /// The look of a label.
 #[derive(Clone, Copy)]

@@ -2,7 +2,6 @@
 
 pub(super) mod chip;
 pub(super) mod footer;
-pub(super) mod preference;
 pub(super) mod quorum;
 pub(super) mod room;
 pub(super) mod scene;

@@ -4,7 +4,10 @@ use std::f64::consts::TAU;
 
 use dynamo_analysis::pick::Pick;
 use dynamo_core::{NodeId, Timer};
-use dynamo_explain::phrases::timers::{FLUSHES_BUFFER, SCANS_FOR_HINTS};
+use dynamo_explain::phrases::timers::{
+    FLUSHES_BUFFER, GOSSIPS, SCANS_FOR_HINTS, STARTS_ANTI_ENTROPY,
+};
+use dynamo_explain::phrases::tooltips;
 use dynamo_sim::Time;
 
 use super::parts::room::{Room, beside, inward};
@@ -82,14 +85,10 @@ fn timer_look(
     node: NodeId,
     timer: Timer,
 ) -> Option<(&'static str, &'static str, String)> {
-    let (state, name) = (&scene.view.nodes[&node], scene.view.name(node));
+    let state = &scene.view.nodes[&node];
     let (class, word, does) = match timer {
         Timer::Deadline(id) | Timer::Stragglers(id) => {
-            return Some((
-                "timer",
-                "timeout",
-                format!("{id} times out on {name} when this timer expires"),
-            ));
+            return Some(("timer", "timeout", tooltips::request_timer(scene.view, node, id)));
         }
         _ if !scene.is_picked(&Pick::Node(node)) => return None,
         Timer::HintScan if state.hints().next().is_some() => {
@@ -98,11 +97,11 @@ fn timer_look(
         Timer::Flush if !state.unflushed.is_empty() => {
             ("timer flush", "next flush", FLUSHES_BUFFER)
         }
-        Timer::Gossip => ("timer gossip", "next gossip", "gossips"),
-        Timer::Exchange => ("timer exchange", "next anti-entropy", "starts anti-entropy"),
+        Timer::Gossip => ("timer gossip", "next gossip", GOSSIPS),
+        Timer::Exchange => ("timer exchange", "next anti-entropy", STARTS_ANTI_ENTROPY),
         _ => return None,
     };
-    Some((class, word, format!("{name} {does} when this timer expires")))
+    Some((class, word, tooltips::periodic_timer(scene.view, node, does)))
 }
 
 /// Draws lines from the selected node to those that it suspects.
@@ -111,11 +110,7 @@ pub(super) fn paint_suspicions(scene: &Scene<'_>, items: &mut Vec<Item>) {
     let Some(view) = scene.view.nodes.get(node) else { return };
     for suspect in view.suspects.keys() {
         let Some(way) = scene.plan.way((*node).into(), (*suspect).into()) else { continue };
-        let title = format!(
-            "{} suspects that {} is down",
-            scene.view.name(*node),
-            scene.view.name(*suspect)
-        );
+        let title = tooltips::suspicion(scene.view, *node, *suspect);
         let shape = Shape::Path { d: way.path() };
         items.push(
             Item::new(format!("belief.{node}.{suspect}"), "belief-line", shape).titled(title),

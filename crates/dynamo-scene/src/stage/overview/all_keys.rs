@@ -10,9 +10,9 @@ use dynamo_analysis::pick::Pick;
 use dynamo_core::collections::Map;
 use dynamo_core::id::Subject;
 use dynamo_core::{Change, Endpoint, Message, NodeId, Ring, Store};
-use dynamo_explain::phrases::members;
-use dynamo_explain::phrases::overview::{unit, up_word};
+use dynamo_explain::phrases::overview::{state_word, unit, up_word};
 use dynamo_explain::phrases::shares::spread;
+use dynamo_explain::phrases::{descriptions, members, tooltips};
 use dynamo_sim::english;
 use dynamo_sim::view::NodeView;
 
@@ -77,10 +77,10 @@ pub(in crate::stage) fn content(
             Note::new("standing", Style::Remark, standing).or("–")
         }
         _ if load.hints > 0 => Note::new("hints", Style::Load, format!("{} + {hints}", load.keys))
-            .or(hints.clone())
+            .or(hints)
             .or(format!("■ {}", load.hints)),
         _ if let Some(owned) = &owned => Note::new("share", Style::Load, owned.clone()),
-        _ => Note::new("keys", Style::Load, keys.clone()).or(load.keys.to_string()),
+        _ => Note::new("keys", Style::Load, keys).or(load.keys.to_string()),
     });
     if outage.is_none() && state.is_up() && Standing::of(scene.view, node) != Standing::Left {
         tile.tint = Some(node_class(node));
@@ -89,16 +89,8 @@ pub(in crate::stage) fn content(
     if load.behind > 0 && outage.is_none() {
         tile.class += " behind";
     }
-    let mut parts = Vec::new();
-    parts.extend(outage.filter(|_| is_apart).map(|it| format!("out of reach for {}", it.client)));
-    let sample = if owned.is_some() && load.keys > 0 { " of a small sample" } else { "" };
-    parts.extend((standing.is_none() || load.keys > 0).then(|| keys + sample));
-    parts.extend(owned.map(|owned| format!("owns {owned} of the ring")));
-    parts.extend(
-        (load.behind > 0).then(|| format!("behind on {}", english::counted(load.behind, "key"))),
-    );
-    parts.extend((load.hints > 0).then_some(hints));
-    tile.summary = parts.join("; ");
+    let apart_from = outage.filter(|_| is_apart).map(|outage| outage.client);
+    tile.summary = descriptions::load(&load, standing.is_none(), owned.as_deref(), apart_from);
     tile
 }
 
@@ -126,9 +118,8 @@ pub(in crate::stage) fn arrows(scene: &Scene<'_>, placement: &Placement) -> Vec<
     // While a node returns with another weight, the arrows would still be those of its departure.
     let moves = moves.filter(|change| change.is_done || !change.is_rejoin);
     let arrow = |(&(from, to), &count): (&(NodeId, NodeId), &u32)| {
-        let ([giver, taker], keys) =
-            ([from, to].map(|it| scene.view.name(it)), english::counted(count, "key"));
-        let title = format!("{giver} sent {keys} to {taker}");
+        let keys = english::counted(count, "key");
+        let title = tooltips::moved_keys(scene.view, from, to, count);
         let (tint, texts) = (Some(node_class(to)), [keys, count.to_string()].into());
         let message = moves.and_then(|it| it.last_transfer(from, to));
         Arrow { from, to, kind: "move", tint, texts, title, lost_at: None, message }
@@ -295,8 +286,8 @@ pub(in crate::stage) fn paint_notes(
                 let all = if state == State::Stale { stale } else { missing };
                 // The caption also counts the replicas that are crosses.
                 match outage.filter(|_| count < all) {
-                    Some(outage) => format!("{count} {} {}", look::name(state), up_word(outage)),
-                    None => format!("{count} {}", look::name(state)),
+                    Some(outage) => format!("{count} {} {}", state_word(state), up_word(outage)),
+                    None => format!("{count} {}", state_word(state)),
                 }
             }
         };

@@ -4,9 +4,9 @@
 use dynamo_analysis::condition::members::Standing;
 use dynamo_analysis::overview::{Belief, GossipHop, Reason, Rumour, Telling};
 use dynamo_core::{Endpoint, Message, NodeId};
-use dynamo_explain::phrases::length;
 use dynamo_explain::phrases::members::standing;
 use dynamo_explain::phrases::overview::{hops_caption, news};
+use dynamo_explain::phrases::{length, tooltips};
 use dynamo_sim::view::NodeView;
 
 use super::arrows::Arrow;
@@ -90,7 +90,6 @@ fn is_informed(rumour: &Rumour, node: NodeId) -> bool {
 
 /// The messages that have changed what a node knows or believes.
 pub(in crate::stage) fn arrows(scene: &Scene<'_>, rumour: &Rumour) -> Vec<Arrow> {
-    let name = |node| scene.view.name(node);
     let arrow = |from, to, kind, texts: Vec<String>, title, message| Arrow {
         from,
         to,
@@ -106,7 +105,7 @@ pub(in crate::stage) fn arrows(scene: &Scene<'_>, rumour: &Rumour) -> Vec<Arrow>
         Rumour::Change(_, tellings, hops) => {
             let told = |it: &Telling| {
                 let (from, after) = (it.from?, length(it.after));
-                let title = format!("{} told {} after {after}", name(from), name(it.node));
+                let title = tooltips::told(scene.view, from, it.node, it.after);
                 let texts =
                     (scene.plan.detail.has_body() && tellings.len() <= MOST_TIMED).then_some(after);
                 Some(arrow(from, it.node, "told", texts.into_iter().collect(), title, it.message))
@@ -124,13 +123,13 @@ pub(in crate::stage) fn arrows(scene: &Scene<'_>, rumour: &Rumour) -> Vec<Arrow>
             let evidence = |&Belief { by, reason, message, .. }: &Belief| match reason {
                 Reason::None => None,
                 Reason::Reply => {
-                    let title = format!("{} replied to {}", name(*about), name(by));
+                    let title = tooltips::replied(scene.view, *about, by);
                     Some(arrow(*about, by, "reply", ["replied".into()].into(), title, message))
                 }
                 Reason::Timeout(waited) => {
                     let long = waited.map(|it| format!("no reply in {}", length(it)));
                     let texts: Vec<String> = long.into_iter().chain(["no reply".into()]).collect();
-                    let title = format!("{} got {} from {}", name(by), texts[0], name(*about));
+                    let title = tooltips::no_reply(scene.view, by, *about, waited);
                     let arrow = arrow(by, *about, "timeout", texts, title, message);
                     Some(Arrow { lost_at: Some(LOST), ..arrow })
                 }

@@ -20,7 +20,7 @@ pub(in crate::stage) struct Look {
     pub is_lane: bool,
 }
 
-/// The name of a state, which is also its class.
+/// The class of a state.
 pub(in crate::stage) fn name(state: State) -> &'static str {
     ["current", "sibling", "stale", "updating", "missing", "awaited", "hint"][state as usize]
 }

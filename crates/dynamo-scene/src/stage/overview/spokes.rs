@@ -10,10 +10,11 @@ use dynamo_analysis::overview::{Outage, Placement, Risk, Spoke};
 use dynamo_analysis::pick::Pick;
 use dynamo_core::collections::Map;
 use dynamo_core::{NodeId, Ring};
+use dynamo_explain::phrases::descriptions;
+use dynamo_explain::phrases::overview::deletion;
 use dynamo_explain::phrases::text::isolated;
-use dynamo_explain::phrases::{listed, shortened};
 
-use super::look::{self, Look};
+use super::look::Look;
 use crate::layout::area::Area;
 use crate::layout::plan::Plan;
 use crate::layout::{angle_of, clockwise, spread_around, spread_between, turn};
@@ -345,7 +346,7 @@ impl<'a> Spokes<'a> {
                 [0, spoke.dots.len().max(1) - 1].map(|it| plan.polar(angle, self.lane(plan, it)));
             let (id, pick) = (format!("stop.key.{}", spoke.key), Pick::Key(spoke.key.clone()));
             let item = Item::new(&id, "spoke", Shape::Line { from, to });
-            let title = describe(scene, spoke, self.placement.outage.as_ref());
+            let title = descriptions::spoke(scene.view, spoke, self.placement.outage.as_ref());
             items.push(match self.has_names() {
                 true => {
                     let size = ((to.x - from.x).abs() + 22.0, (to.y - from.y).abs() + 22.0);
@@ -357,22 +358,4 @@ impl<'a> Spokes<'a> {
             });
         }
     }
-}
-
-/// What follows the name of a key whose nodes store only its tombstone.
-fn deletion(spoke: &Spoke) -> &'static str {
-    if spoke.is_deleted { " (deleted)" } else { "" }
-}
-
-/// A key and its dots in words.
-fn describe(scene: &Scene<'_>, spoke: &Spoke, outage: Option<&Outage>) -> String {
-    let dot = |it: &Dot| match it.state {
-        _ if outage.is_some_and(|outage| !outage.reaches(it.node)) => {
-            format!("{} (unavailable)", scene.view.name(it.node))
-        }
-        State::Current => scene.view.name(it.node),
-        state => format!("{} ({})", scene.view.name(it.node), look::name(state)),
-    };
-    let dots: Vec<String> = spoke.dots.iter().map(dot).collect();
-    format!("Key {}{}: {}", shortened(spoke.key.as_str(), 40), deletion(spoke), listed(&dots))
 }

@@ -3,13 +3,10 @@
 
 mod row;
 
-use std::fmt::Display;
-
-use dynamo_analysis::requests::standing::{self, Progress, Reason, Standing};
+use dynamo_analysis::requests::standing::{self, Progress, Standing};
 use dynamo_analysis::requests::trail::Trail;
-use dynamo_core::effect::Refusal;
 use dynamo_core::{Endpoint, RequestId, Strictness};
-use dynamo_explain::phrases::listed;
+use dynamo_explain::phrases::quorum::{self, reason_label};
 use dynamo_sim::View;
 use dynamo_sim::trace::Access;
 
@@ -55,44 +52,7 @@ impl Quorum {
 
     /// A sentence such as `W = 2: n1 and n4 ✓`.
     pub(crate) fn words(&self) -> String {
-        let voters = || if self.voters.is_empty() { "nobody".into() } else { listed(&self.voters) };
-        let end = match self.state {
-            Progress::Met => " ✓",
-            Progress::Failed => " ✗",
-            Progress::Waiting => " so far",
-        };
-        format!(
-            "{} = {}: {}{end}",
-            self.letter,
-            self.needed,
-            self.reason.clone().unwrap_or_else(voters)
-        )
+        let reason = self.reason.as_deref();
+        quorum::sentence(self.letter, self.needed, self.state, &self.voters, reason)
     }
-}
-
-fn reason_label(reason: Reason) -> String {
-    match reason {
-        Reason::Waiting => "waiting".into(),
-        Reason::Reached => "reached".into(),
-        Reason::NotFound => "not found".into(),
-        Reason::TimedOut => "timed out".into(),
-        Reason::ShortRing { is_new, counted } => {
-            format!("{} ring: {counted}", if is_new { "new" } else { "old" })
-        }
-        Reason::TooFewPrimaries { counted, required } => primaries_label(counted, required),
-        Reason::Rejected(why) => rejection(why),
-    }
-}
-
-fn rejection(why: Refusal) -> String {
-    match why {
-        Refusal::TooFewReachable { reachable, .. } => format!("{reachable} reachable"),
-        Refusal::TooFewPrimaries { reachable, needed } => primaries_label(reachable, needed),
-        Refusal::TooFewAnswers { .. } | Refusal::NoAnswer => "timed out".into(),
-        Refusal::BadContext(_) | Refusal::NoRoom => "rejected".into(),
-    }
-}
-
-fn primaries_label(count: impl Display, needed: impl Display) -> String {
-    format!("{count} of {needed} primaries")
 }

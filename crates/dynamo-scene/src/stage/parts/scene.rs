@@ -7,24 +7,23 @@ use dynamo_analysis::gossip::{Phase, Spread};
 use dynamo_analysis::letters::{Letters, is_own_label};
 use dynamo_analysis::overview::Overview;
 use dynamo_analysis::pick::Pick;
+use dynamo_analysis::preference::Walk;
 use dynamo_analysis::quorums::Quorums;
 use dynamo_analysis::replicas::ReplicaStatus;
 use dynamo_analysis::wait::TimerWait;
-use dynamo_analysis::{gossip, replicas, requests};
+use dynamo_analysis::{gossip, messages, replicas, requests};
 use dynamo_check::audit::Discard;
-use dynamo_core::id::{Subject, TaskKind};
 use dynamo_core::message::{GetOutcome, MessageName};
 use dynamo_core::{ClientId, Duration, Key, Message, NodeId, RequestId, Shared, Value, Versions};
 use dynamo_explain::excerpt;
+use dynamo_explain::phrases::Names;
 use dynamo_explain::phrases::flags::ClientFlag;
+use dynamo_explain::phrases::messages::mechanism;
 use dynamo_explain::phrases::messages::message_title;
-use dynamo_explain::phrases::{Names, listed};
-use dynamo_sim::trace::Access;
 use dynamo_sim::view::RequestView;
 use dynamo_sim::{Time, View};
 
 use super::chip::{Chip, Source, Texts};
-use super::preference::Walk;
 use crate::layout::plan::Plan;
 use crate::palette::hue;
 
@@ -250,28 +249,12 @@ impl<'a> Scene<'a> {
 
     /// Whether a message belongs to a client's get.
     pub(crate) fn is_of_get(&self, name: &MessageName) -> bool {
-        let Subject::Request(id) = &name.subject else { return false };
-        self.view.requests.get(id).is_some_and(|it| matches!(it.started.access, Access::Get { .. }))
+        messages::is_of_get(self.view, name)
     }
 
     /// The mechanism that sends a write, unless that is a client's put.
     pub(crate) fn mechanism(&self, name: &MessageName, message: &Message) -> Option<&'static str> {
-        Some(match &message.as_write()?.subject {
-            Subject::Task(task) => match task.kind {
-                TaskKind::Handoff { .. } => "hinted handoff",
-                TaskKind::Repair { .. } | TaskKind::Exchange(_) => "anti-entropy",
-                _ => "transfer",
-            },
-            _ => self.is_of_get(name).then_some("read repair")?,
-        })
-    }
-
-    /// The running nodes that suspect a node.
-    pub(crate) fn suspecting(&self, node: NodeId) -> Vec<NodeId> {
-        let all = self.view.nodes.iter();
-        all.filter(|(_, it)| it.is_up() && it.suspects.contains_key(&node))
-            .map(|it| *it.0)
-            .collect()
+        mechanism(self.view, name, message)
     }
 
     /// Whether what a node holds can be seen.
@@ -292,7 +275,7 @@ impl<'a> Scene<'a> {
 
     /// Display names as part of a sentence.
     pub(crate) fn names(&self, nodes: &[NodeId]) -> String {
-        listed(&nodes.iter().map(|node| self.view.name(*node)).collect::<Vec<_>>())
+        Names::of(self.view).nodes(nodes)
     }
 
     /// What was wrong with the result of a request.
@@ -315,9 +298,4 @@ impl<'a> Scene<'a> {
     pub(crate) fn mark(&self, pick: &Pick) -> &'static str {
         if self.is_picked(pick) { " picked" } else { "" }
     }
-}
-
-/// The name of a side of a partition.
-pub(crate) fn side_label(number: impl std::fmt::Display) -> String {
-    format!("Side {number}")
 }

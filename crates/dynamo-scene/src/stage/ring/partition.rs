@@ -1,21 +1,19 @@
 //! Who can reach whom: the shaded sides of a partition, and single blocked links.
 
-use std::fmt::Display;
-
 use dynamo_core::Endpoint;
 use dynamo_core::collections::map;
-use dynamo_explain::phrases::{Names, listed};
+use dynamo_explain::phrases::descriptions::side_label;
+use dynamo_explain::phrases::{Names, tooltips};
 
 use crate::layout::Way;
 use crate::layout::area::Area;
 use crate::layout::regions::side_of;
 use crate::mark::cross;
 use crate::shape::{Item, Point, Shape, place};
-use crate::stage::parts::scene::{Scene, side_label};
+use crate::stage::parts::scene::Scene;
 
-/// The most blocked links that are drawn, and that are named in a sentence.
+/// The most blocked links that are drawn.
 const LINKS_DRAWN: usize = 160;
-const LINKS_NAMED: usize = 24;
 /// The number of fills; names tell further regions apart.
 const FILLS: usize = 4;
 
@@ -127,10 +125,9 @@ pub(in crate::stage) fn paint_links(scene: &Scene<'_>, items: &mut Vec<Item>) {
         let is_both = alike.holds_back(to, from);
         let Some(way) = scene.plan.way(from, to) else { continue };
         let names = Names::of(scene.view);
-        let link = format!("from {} to {}", names.endpoint(from), names.endpoint(to));
         let (kind, title) = match blockage {
-            Blockage::Cut => ("cut", messages_dropped(link)),
-            Blockage::Held => ("held", format!("Messages are held back {link}.")),
+            Blockage::Cut => ("cut", tooltips::cut_link(names, from, to)),
+            Blockage::Held => ("held", tooltips::held_link(names, from, to)),
         };
         let id = format!("{kind}.link.{from}.{to}");
         items.push(Item::new(id.clone(), format!("broken {kind}"), Shape::Path { d: way.path() }));
@@ -148,36 +145,4 @@ pub(in crate::stage) fn paint_links(scene: &Scene<'_>, items: &mut Vec<Item>) {
         items
             .push(Item::new(format!("{id}.bar"), format!("broken-bar {kind}"), mark).titled(title));
     }
-}
-
-/// What is cut, in a sentence.
-pub(in crate::stage) fn sentence(scene: &Scene<'_>) -> String {
-    let sides = &scene.plan.sides;
-    let names: Vec<String> =
-        (0..sides.count()).map(|side| scene.names(&sides.nodes(side))).collect();
-    let split = match names.as_slice() {
-        [one, other] => format!("Network partition: {one} on one side, {other} on the other."),
-        [_, _, ..] => {
-            format!("The network is partitioned into {} groups: {}.", names.len(), names.join("; "))
-        }
-        _ => String::new(),
-    };
-    let mut links: Vec<_> = blocked(scene).take(LINKS_NAMED).collect();
-    if links.is_empty() && split.is_empty() {
-        links = scene.view.links.cuts.iter().take(LINKS_NAMED).collect();
-    }
-    let name = |endpoint| Names::of(scene.view).endpoint(endpoint);
-    let from = |all: &[(Endpoint, Endpoint)]| {
-        let targets: Vec<String> = all.iter().map(|(_, to)| name(*to)).collect();
-        format!("from {} to {}", name(all[0].0), listed(&targets))
-    };
-    let told: Vec<String> = links.chunk_by(|a, b| a.0 == b.0).map(from).collect();
-    match told.is_empty() {
-        true => split,
-        false => format!("{split} {}", messages_dropped(told.join(", "))).trim().into(),
-    }
-}
-
-fn messages_dropped(told: impl Display) -> String {
-    format!("Messages are dropped {told}.")
 }

@@ -37,15 +37,14 @@ fn numbered(scene: &Scene<'_>) -> Vec<(NodeId, i64, Point)> {
     ring.chosen_tokens().filter_map(numbered).collect()
 }
 
-/// The chosen tokens of a node in words, including those that have no room for a label.
-pub(in crate::stage) fn of_node(scene: &Scene<'_>, node: NodeId) -> Option<String> {
+/// The chosen tokens of a node for its description, including those that have no room for a label.
+pub(in crate::stage) fn of_node(scene: &Scene<'_>, node: NodeId) -> Vec<i64> {
     // A node that is drawn at its token shows the number itself.
     let is_shown =
         |number: i64| scene.plan.form == Form::OnRing && short(number) == number.to_string();
     let own =
         numbered(scene).into_iter().filter(|(it, number, _)| *it == node && !is_shown(*number));
-    let numbers: Vec<String> = own.map(|(_, number, _)| number.to_string()).collect();
-    (!numbers.is_empty()).then(|| format!("tokens: {}", numbers.join(", ")))
+    own.map(|(_, number, _)| number).collect()
 }
 
 /// The labels that fit on the ring.

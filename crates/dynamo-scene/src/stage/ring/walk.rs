@@ -2,21 +2,17 @@
 //! there to the fallbacks (4.3, 4.6).
 
 use dynamo_analysis::pick::Pick;
-use dynamo_analysis::replicas::NodeRole;
+use dynamo_analysis::preference::{Choice, Step, Walk, is_down};
 use dynamo_core::ring::Position;
-use dynamo_explain::phrases::replicas::role_words;
+use dynamo_explain::phrases::tooltips::{self, ALREADY_LISTED, WALK_START};
 
 use super::{MOST_ITEMS, extent, has_free_tokens};
 use crate::layout::nodes::Form;
 use crate::layout::{angle_of, spread};
 use crate::mark::cross;
 use crate::shape::{Item, Shape};
-use crate::stage::parts::preference::{Choice, Step, Walk, is_down};
 use crate::stage::parts::scene::Scene;
 use crate::stage::parts::text::{SMALLEST, centred};
-
-const ALREADY_LISTED: &str = "Skipped: this node is already in the preference list";
-pub(crate) const SKIPPED_ZONE: &str = "skipped, to spread the replicas across zones";
 
 /// The radius of the disc with a rank.
 const RANK: f64 = 9.0;
@@ -89,7 +85,7 @@ pub(in crate::stage) fn paint_line(scene: &Scene<'_>, items: &mut Vec<Item>) {
     if has_free_tokens(ring) {
         start = between(walk.position, ring.token(ring.partition_of(walk.position)));
         let item = Item::new("walk.lead", "walk lead", line(0.0, start));
-        items.push(item.titled("The walk starts at the end of the key’s partition"));
+        items.push(item.titled(WALK_START));
     }
     items.push(Item::new("walk.line", class(scene, "route"), line(start, end)));
     if scene.overview.is_some() {
@@ -167,19 +163,15 @@ pub(in crate::stage) fn paint_steps(scene: &Scene<'_>, items: &mut Vec<Item>) {
 fn paint_rank(scene: &Scene<'_>, step: &Step, angle: f64, items: &mut Vec<Item>) {
     let Step { node, rank, choice, .. } = *step;
     let is_down = is_down(scene.view, node);
-    let (look, role) = match choice {
-        Choice::Primary => ("primary", role_words(NodeRole::Primary { rank }, scene.view)),
-        Choice::Fallback(owner) => {
-            ("fallback", role_words(NodeRole::Fallback { owner }, scene.view))
-        }
-        Choice::SameZone => ("skipped", SKIPPED_ZONE.into()),
-        Choice::Unused if is_down => ("skipped", "skipped, because it is down".into()),
-        Choice::Unused => ("skipped", "a possible fallback".into()),
+    let look = match choice {
+        Choice::Primary => "primary",
+        Choice::Fallback(_) => "fallback",
+        Choice::SameZone | Choice::Unused => "skipped",
     };
     let class = format!("place {look}{}", if is_down { " down" } else { "" });
     let at = scene.plan.polar(angle, scene.plan.walk());
     let disc = Item::new(format!("rank.{rank}"), class.clone(), Shape::Circle { at, radius: RANK });
-    items.push(disc.titled(format!("{}: {role}", scene.view.name(node))).picking(Pick::Node(node)));
+    items.push(disc.titled(tooltips::walk_step(scene.view, step)).picking(Pick::Node(node)));
     let text = if choice == Choice::SameZone { "–".into() } else { rank.to_string() };
     items.push(Item::new(format!("rank.{rank}.text"), class, centred(at, text, SMALLEST)));
 }

@@ -5,13 +5,14 @@ use dynamo_analysis::pick::Pick;
 use dynamo_analysis::requests::trail::Trail;
 use dynamo_core::ClientId;
 use dynamo_explain::phrases;
+use dynamo_explain::phrases::descriptions::side_label;
 use dynamo_explain::phrases::{Tone, shortened};
 use dynamo_sim::trace::{Access, Ended};
 use dynamo_sim::view::RequestView;
 
 use super::content::{Content, Group, Note, Style};
 use crate::stage::messages::crowd::is_crowd;
-use crate::stage::parts::scene::{Scene, side_label};
+use crate::stage::parts::scene::Scene;
 
 pub(in crate::stage) fn content(scene: &Scene<'_>, trail: &Trail, client: ClientId) -> Content {
     let mut tile =

@@ -8,7 +8,7 @@ use dynamo_sim::trace::Access;
 
 use crate::palette::hue;
 use crate::stage::messages::crowd::is_crowd;
-use crate::stage::parts::chip::Chip;
+use crate::stage::parts::chip::{Chip, shortened_row};
 use crate::stage::parts::footer::Footer;
 use crate::stage::parts::scene::Scene;
 
@@ -53,9 +53,8 @@ pub(in crate::stage) fn footer(
     Some(Footer::Context(format!("context.{client}.{name}"), wordings, chips))
 }
 
-/// A client's context for screen readers.
-pub(in crate::stage) fn sentence(scene: &Scene<'_>, client: ClientId) -> Option<String> {
-    let chips = crate::stage::parts::chip::shortened_row(&held(scene, client)?, 120.0);
-    let names: Vec<String> = chips.into_iter().map(|it| it.name).collect();
-    (!names.is_empty()).then(|| format!(" It holds the context {}.", names.join(", ")))
+/// The names of the versions in a client's context, for its description.
+pub(in crate::stage) fn names(scene: &Scene<'_>, client: ClientId) -> Vec<String> {
+    let Some(chips) = held(scene, client) else { return Vec::new() };
+    shortened_row(&chips, 120.0).into_iter().map(|chip| chip.name).collect()
 }

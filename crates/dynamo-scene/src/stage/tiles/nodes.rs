@@ -6,6 +6,7 @@ use std::fmt::Display;
 use dynamo_analysis::belief::Difference;
 use dynamo_analysis::condition::copies;
 use dynamo_analysis::pick::Pick;
+use dynamo_analysis::preference::Choice;
 use dynamo_analysis::replicas;
 use dynamo_analysis::requests::trail::{Hop, Trail};
 use dynamo_core::collections::{Map, Set, map};
@@ -15,7 +16,7 @@ use dynamo_explain::phrases::beliefs::said;
 use dynamo_explain::phrases::clocks::clock_text;
 use dynamo_explain::phrases::machines::SignKind;
 use dynamo_explain::phrases::replicas::NOT_REPLICA;
-use dynamo_explain::phrases::{Names, machines, members, shortened};
+use dynamo_explain::phrases::{Names, machines, members, tooltips};
 use dynamo_sim::english;
 use dynamo_sim::view::NodeView;
 
@@ -23,10 +24,8 @@ use super::conditions::missing_sibling;
 use super::content::{Content, Group, Note, State, Style};
 use crate::layout::nodes::Form;
 use crate::palette::node_class;
-use crate::stage::parts::preference::Choice;
 use crate::stage::parts::scene::Scene;
 use crate::stage::ring;
-use crate::stage::ring::walk::SKIPPED_ZONE;
 
 /// The contents of all nodes, given the one that coordinates the shown request.
 pub(in crate::stage) fn contents(
@@ -198,7 +197,7 @@ fn role(
                 note(&format!("fallback for {}", scene.view.name(owner))).or(short)
             }
         }
-        Some((Choice::SameZone, _)) => note("skipped").titled(SKIPPED_ZONE.into()),
+        Some((Choice::SameZone, _)) => note("skipped").titled(tooltips::SKIPPED_ZONE.into()),
         Some((Choice::Unused, rank)) => note(&format!("{rank} in list")).or(rank),
         None if is_next_owner() => note("new replica").or("new"),
         None if !groups.is_empty() => note(NOT_REPLICA).or("extra"),
@@ -208,7 +207,6 @@ fn role(
 
 /// The node's replica of the key, then all its hints for the key in one holder.
 fn groups(scene: &Scene<'_>, node: NodeId, state: &NodeView, key: &Key) -> Vec<Group> {
-    let name = scene.view.name(node);
     let (mut groups, mut owners, mut hinted) = (Vec::new(), Vec::new(), Vec::new());
     let is_unflushed = |store| state.unflushed.contains(&Slot { store, key: key.clone() });
     for (owner, versions) in copies::stored(state, key) {
@@ -220,12 +218,11 @@ fn groups(scene: &Scene<'_>, node: NodeId, state: &NodeView, key: &Key) -> Vec<G
         }
         let mut chips = scene.chips(siblings);
         chips.iter_mut().for_each(|it| it.is_unflushed = is_unflushed(Store::Main));
-        let buffered = if is_unflushed(Store::Main) { ", not flushed" } else { "" };
         let held = scene.spelled(&scene.letters.versions(versions));
         groups.push(Group {
             chips,
             holder: None,
-            title: Some(format!("{name} stores {held} of {key}{buffered}")),
+            title: Some(tooltips::replica(scene.view, node, key, &held, is_unflushed(Store::Main))),
         });
     }
     if !owners.is_empty() {
@@ -239,11 +236,7 @@ fn groups(scene: &Scene<'_>, node: NodeId, state: &NodeView, key: &Key) -> Vec<G
                 1 => "hint".into(),
                 count => format!("{count} hints"),
             });
-        let title = format!(
-            "Hint: {name} stores {} for {}",
-            shortened(key.as_str(), 24),
-            scene.names(&owners)
-        );
+        let title = tooltips::hints_of_key(scene.view, node, key, &owners);
         groups.push(Group { chips, holder: Some(holder), title: Some(title) });
     }
     groups
@@ -297,9 +290,7 @@ fn other_hints(scene: &Scene<'_>, node: NodeId, state: &NodeView) -> Option<Note
     let more = if count < copies::hints(state).count() { "+" } else { "" };
     let short = format!("{more}{}", english::counted(count, "hint"));
     let note = Note::new("other-hints", Style::Hint, format!("{short} for {names}")).or(short);
-    (count > 0).then(|| {
-        note.titled(format!("Hints: {} stores {count} keys for {names}", scene.view.name(node)))
-    })
+    (count > 0).then(|| note.titled(tooltips::other_hints(scene.view, node, count, &owners)))
 }
 
 /// The vector clock or the timestamp of a single version, where the script has chosen those.

@@ -1,37 +1,43 @@
 //! The nodes that the clockwise walk from the focused key meets: its preference list (4.3, 4.6).
 
-use dynamo_analysis::replicas;
-use dynamo_analysis::replicas::NodeRole;
 use dynamo_core::ring::{Position, PreferenceList};
 use dynamo_core::{Key, NodeId};
 use dynamo_sim::View;
 use dynamo_sim::view::RequestView;
 
+use crate::replicas::{self, NodeRole};
+
 /// How many possible fallbacks the walk reaches while the key is selected.
-pub(in crate::stage) const OTHERS: usize = 2;
+const OTHERS: usize = 2;
 
 /// What the walk makes of a node.
 #[derive(Clone, Copy, PartialEq)]
-pub(in crate::stage) enum Choice {
+pub enum Choice {
+    /// It is one of the first N.
     Primary,
     /// It replaces this primary, or would in the next request.
     Fallback(NodeId),
     /// Passed before the last primary, because its zone has a replica already.
     SameZone,
+    /// It comes after the primaries, and replaces none.
     Unused,
 }
 
 /// A node on the walk.
-pub(in crate::stage) struct Step {
+pub struct Step {
+    /// The node.
     pub node: NodeId,
     /// Its position in the preference list, from 1.
     pub rank: usize,
+    /// Its part for the key.
     pub choice: Choice,
     /// The token at which it is met.
     pub token: Position,
 }
 
-pub(in crate::stage) struct Walk {
+/// The walk from one key.
+pub struct Walk {
+    /// The nodes that it can meet.
     pub list: PreferenceList,
     /// The position of the key.
     pub position: Position,
@@ -40,12 +46,8 @@ pub(in crate::stage) struct Walk {
 }
 
 impl Walk {
-    pub(crate) fn of(
-        view: &View,
-        key: &Key,
-        request: Option<&RequestView>,
-        is_selected: bool,
-    ) -> Self {
+    /// The walk with the fallbacks of a request. That from a selected key goes on to possible ones.
+    pub fn of(view: &View, key: &Key, request: Option<&RequestView>, is_selected: bool) -> Self {
         let (ring, position) = (&view.ring, view.ring.position(key));
         let list = ring.preference(key, view.founding.n());
         let n = list.primaries().len();
@@ -74,11 +76,17 @@ impl Walk {
     }
 
     /// The rank of a primary, from 1.
-    pub(crate) fn rank(&self, node: NodeId) -> Option<usize> {
+    pub fn rank(&self, node: NodeId) -> Option<usize> {
         self.list.primaries().iter().position(|it| *it == node).map(|index| index + 1)
     }
 
-    pub(crate) fn step(&self, node: NodeId) -> Option<&Step> {
+    /// Whether a node is one of the first that could become a fallback.
+    pub fn is_possible_fallback(&self, node: NodeId) -> bool {
+        self.list.others().iter().take(OTHERS).any(|other| *other == node)
+    }
+
+    /// The step at which it meets a node.
+    pub fn step(&self, node: NodeId) -> Option<&Step> {
         self.steps.iter().find(|step| step.node == node)
     }
 }
@@ -107,6 +115,7 @@ fn fallbacks(
     used.chain(needed.filter_map(|it| Some((it.node, it.hint()?)))).collect()
 }
 
-pub(in crate::stage) fn is_down(view: &View, node: NodeId) -> bool {
+/// Whether a node exists and has no process.
+pub fn is_down(view: &View, node: NodeId) -> bool {
     view.nodes.get(&node).is_some_and(|it| !it.is_up())
 }
