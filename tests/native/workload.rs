@@ -122,15 +122,17 @@ fn what_a_workload_may_be_is_told() {
     assert_eq!(read("workload"), Ok(Workload::default().to_string()));
     let brief = Workload { length: Duration::millis(1), ..Workload::default() };
     assert_eq!(read("workload length=1ms"), Ok(brief.to_string()));
-    // Fields are judged together, whatever comes first.
-    let fast = "workload clients=3 rate=1000 reads=0.5 keys=5 skew=1 length=1s";
-    assert_eq!(read(fast).as_deref(), Ok(fast));
+    // The last one is longer than a run, but earlier releases accepted it.
+    for (rate, length) in [(200, "60s"), (1000, "3600s"), (1, "5000s")] {
+        let line =
+            format!("workload clients=3 rate={rate} reads=0.5 keys=5 skew=1 length={length}");
+        assert_eq!(read(&line), Ok(line));
+    }
     for (line, told) in [
         ("workload rate=0", "a whole number from 1 to 1000"),
-        ("workload rate=1000", "rate x length of at most 5000 operations"),
         ("workload reads=1.5", "a fraction from 0 to 1, such as 0.5"),
         ("workload skew=2", "a whole number from 0 to 1"),
-        ("workload length=18446744073709551615us", "rate x length of at most 5000 operations"),
+        ("workload length=18446744073709551615us", "a length of at most 3600s, or unlimited"),
         ("workload rate=5 rate=6", "each field once"),
         (
             "workload c1",

@@ -1,6 +1,7 @@
 //! A large run is simulated in slices, however the user comes to it.
 
 use dynamo_session::session::{Action, Clock, Navigate, Playback, Session};
+use dynamo_session::shown::health::Report;
 use dynamo_sim::script::{Line, Trigger};
 use dynamo_sim::{Moment, Time};
 
@@ -62,4 +63,16 @@ fn a_waiting_command_outlasts_a_drag_on_the_time_bar() {
     }
     let lines = page.document.tree.script(page.document.place).lines;
     assert!(matches!(lines[..], [Line { trigger: Trigger::At(at), .. }] if at.time >= LATE));
+}
+
+#[test]
+#[ignore = "slow"]
+fn an_hour_of_traffic_and_its_chart_are_simulated_in_slices() {
+    let hour = "workload rate=1000 keys=1000 skew=0 length=3600s";
+    let page = Session::default().reduce(crate::integration::driver::command(hour));
+    assert!(page.is_loading());
+    let simulated = page.document.run.get().known_until();
+    let report = Report::of(&page, None).expect("a workload");
+    assert!(report.until() <= simulated);
+    assert_eq!(page.document.run.get().known_until(), simulated);
 }

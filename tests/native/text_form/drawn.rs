@@ -259,7 +259,6 @@ fn workload() -> impl Strategy<Value = Workload> {
     let share = prop_oneof![Just("0"), Just("0.125"), Just("0.95"), Just("1")];
     (1u16..=64, 1u16..=1_000, share.clone(), 1u16..=1_000, 0u8..=1, 0u64..=50_000_000, share)
         .prop_map(|(clients, rate, reads, keys, skew, length, deletes)| {
-            let length = length.min(5_000_000_000 / u64::from(rate));
             let (reads, length) = (Rate::share(reads).expect("a share"), Duration::micros(length));
             let deletes = Rate::share(deletes).expect("a share");
             Workload { clients, rate, reads, keys, skew, length, deletes }

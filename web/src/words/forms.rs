@@ -14,5 +14,5 @@ pub(crate) const LOAD_FIELDS: [(&str, &str, &str); 6] = [
     ("reads", "Read fraction", "From 0 to 1."),
     ("keys", "Keys", "k1, k2, ...; at most 1000."),
     ("skew", SKEW_LABEL, "Zipf exponent. 0: uniform. 1: k1 is used twice as often as k2."),
-    ("length", "Duration", "“unlimited”, or a duration such as 10s with at most 5000 operations."),
+    ("length", "Duration", "“unlimited”, or a duration such as 10s, up to an hour."),
 ];

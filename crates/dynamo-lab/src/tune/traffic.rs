@@ -15,7 +15,7 @@ use crate::measure::Scope;
 const REQUESTS_PER_KEY: u64 = 20;
 /// Long enough that most requests of a run with a failure count.
 const MIN_REQUESTS: u64 = 400;
-/// Keeps the largest cluster within the limit on the requests of a workload.
+/// Keeps the runs of the largest cluster short.
 const MAX_UNCOUNTED: u64 = 1_500;
 /// How many times as long a slow node takes. More would overload its disk with this workload.
 const SLOWDOWN: u8 = 5;

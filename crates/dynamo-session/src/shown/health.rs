@@ -75,6 +75,9 @@ impl Report {
         let now = player.playhead().time;
         let now = if player.is_playing() { Time(now.as_micros() / STEP * STEP) } else { now };
         let until = now.max(planned.or(last.as_deref().map(Report::until)).unwrap_or_default());
+        // A large run is simulated in slices, and its chart grows with them.
+        let until =
+            if document.run.is_partial() { until.min(document.run.known_until()) } else { until };
         let until = until.min(session.pictured_run().limit());
         let last = last.filter(|it| {
             (it.until(), it.shown, it.of.len()) == (until, shown, of.len())

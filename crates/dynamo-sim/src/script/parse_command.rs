@@ -11,7 +11,7 @@ use super::setup::Setup;
 use super::token::Token;
 use super::values::{named_node, number, one_of, strictness, zone};
 use super::words::Words;
-use super::workload::{MAX_WORKLOAD, Workload};
+use super::workload::Workload;
 use crate::rate::Rate;
 use crate::script::words::{A_NODE, A_ZONE};
 
@@ -283,12 +283,5 @@ pub(super) fn workload(words: &mut Words) -> Result<Command, ParseError> {
         workload.read(&token.text).map_err(|expected| words.unknown(&token, names, expected))?;
         given.push(token);
     }
-    // The limit is on rate times length, in whatever order they come.
-    let field = |name| given.iter().find(|token| token.name() == name);
-    match field("length").or(field("rate")).filter(|_| workload.most() > MAX_WORKLOAD) {
-        Some(token) => {
-            Err(words.error(token, format!("rate x length of at most {MAX_WORKLOAD} operations")))
-        }
-        None => Ok(Command::Workload(workload)),
-    }
+    Ok(Command::Workload(workload))
 }

@@ -5,12 +5,12 @@ use std::fmt;
 use dynamo_core::Duration;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
-use super::limits::MAX_CLIENTS;
+use super::limits::{MAX_CLIENTS, MAX_TIME};
 use crate::rate::Rate;
 use crate::time::duration;
 
-/// The most operations of one workload.
-pub(crate) const MAX_WORKLOAD: u64 = 5_000;
+/// The longest workload. A run ends after [`MAX_TIME`], but stored scripts can have this length.
+const MAX_LENGTH: Duration = Duration::seconds(5_000);
 /// The most keys of one workload.
 const MAX_KEYS: u16 = 1_000;
 /// The most operations a second.
@@ -134,11 +134,6 @@ impl Workload {
         if self.is_unlimited() { Duration::ZERO } else { self.length }
     }
 
-    /// The most operations in its planned time.
-    pub(super) fn most(&self) -> u64 {
-        u64::from(self.rate).saturating_mul(self.planned().as_micros()).div_ceil(1_000_000)
-    }
-
     /// Reads one field, NAME=VALUE; the error says what was expected.
     pub(super) fn read(&mut self, field: &str) -> Result<(), String> {
         let within = |text: &str, least: u16, most: u16| {
@@ -157,7 +152,12 @@ impl Workload {
             Some(("skew", text)) => self.skew = within(text, 0, 1)? as u8,
             Some(("reads", text)) => self.reads = Rate::share(text)?,
             Some(("deletes", text)) => self.deletes = Rate::share(text)?,
-            Some(("length", text)) => self.length = duration(text)?,
+            Some(("length", text)) => {
+                self.length = duration(text)?;
+                if self.length > MAX_LENGTH {
+                    return Err(format!("a length of at most {MAX_TIME}, or unlimited"));
+                }
+            }
             _ => {
                 return Err(
                     "clients=3, rate=20, reads=0.5, keys=5, skew=1, length=10s, deletes=0.1 or off"

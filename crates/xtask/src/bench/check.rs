@@ -9,7 +9,7 @@ use super::{Row, spread};
 use crate::Outcome;
 use crate::shell::{self, capture, command, root};
 
-/// Steady traffic in periods of 30 s, since one workload has at most 5,000 requests.
+/// Steady traffic in periods of 30 s.
 fn script(periods: u32) -> String {
     let workload = |period| {
         format!("at {}s workload clients=4 rate=50 reads=0.5 keys=50 length=30s\n", 30 * period)

@@ -128,8 +128,9 @@ mod tests {
         );
         assert_eq!(typed(Some((2, "０．５"))), typed(None));
         assert_eq!(typed(Some((1, "2 keys=3"))).map_err(|(at, _)| at), Err(1));
-        let too_many = "Expected rate x length of at most 5000 operations.";
-        assert_eq!(typed(Some((5, "300s"))), Err((5, too_many.into())));
+        assert!(typed(Some((5, "300s"))).is_ok());
+        let too_long = "Expected a length of at most 3600s, or unlimited.";
+        assert_eq!(typed(Some((5, "7200s"))), Err((5, too_long.into())));
         assert!(typed(Some((6, "10%"))).is_ok_and(|line| line.ends_with(" deletes=0.1")));
         assert_eq!(typed(Some((6, "2"))).map_err(|(at, _)| at), Err(6));
         assert_eq!(typed(Some((0, "65"))).map_err(|(at, _)| at), Err(0));
