@@ -85,12 +85,17 @@ pub fn help(spec: &SettingSpec, initial: &str) -> String {
 }
 
 /// What people also call some settings.
-const OTHER_NAMES: [(&str, &str); 4] = [
+const OTHER_NAMES: [(&str, &str); 8] = [
     ("nodes", "number of nodes, cluster size"),
     ("tokens", "number of virtual nodes, vnodes"),
     ("loss", "packet loss, dropped messages"),
     ("exchange-every", "Merkle trees"),
+    ("zones", DATA_CENTRES),
+    ("client-zones", DATA_CENTRES),
+    ("zone-latency", DATA_CENTRES),
+    ("zone-delay", DATA_CENTRES),
 ];
+const DATA_CENTRES: &str = "data centres, centers, datacentres, datacenters, DCs, racks, regions";
 
 /// Whether each word of a search begins a word of a setting's names, keywords, choices or group.
 pub fn matches(spec: &SettingSpec, query: &str) -> bool {
@@ -109,6 +114,9 @@ pub fn matches(spec: &SettingSpec, query: &str) -> bool {
         for (_, title) in SettingGroup::ALL.iter().filter(|(group, _)| *group == spec.group) {
             known += &format!(" {title}");
         }
+    }
+    // One letter is N, R or W, but two can be “DC”.
+    if query.len() > 1 {
         for (_, others) in OTHER_NAMES.iter().filter(|(name, _)| *name == spec.name) {
             known += &format!(" {others}");
         }
@@ -151,6 +159,15 @@ mod tests {
         assert_eq!(found("number of nodes")[0], "nodes");
         assert!(found("кворум").is_empty());
         assert_eq!(found(" ").len(), SETTINGS.len());
+    }
+
+    #[test]
+    fn zones_are_found_by_the_names_that_other_systems_give_them() {
+        for query in ["data centre", "Data centers", "datacenter", "dc", "DC", "rack"] {
+            let zones = ["zones", "client-zones", "zone-latency", "zone-delay"];
+            assert_eq!(found(query), zones, "{query}");
+        }
+        assert_eq!(found("dc delay"), ["zone-delay"]);
     }
 
     #[test]
