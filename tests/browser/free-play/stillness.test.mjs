@@ -187,6 +187,16 @@ journey("on a laptop the Traffic switch stays under the pointer", LAPTOP, async 
   }
 });
 
+journey("no length of the key moves a field", { ...FREE, viewport: { width: 1366, height: 641 } }, async ({ page }) => {
+  const boxes = () => Promise.all(["#put-key", "#put-value"].map((field) => page.locator(field).boundingBox()));
+  const before = await boxes();
+  for (const key of ["inventory", "k".repeat(40)]) {
+    await page.locator("#put-key").fill(key);
+    await rendered(page);
+    assert.deepEqual(await boxes(), before, key);
+  }
+});
+
 journey("New cluster asks for its size, keeps the mode, and is undone", LAPTOP, async ({ page }) => {
   await perform(page, "Put");
   await mode(page, "Gossip");

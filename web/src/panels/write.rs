@@ -13,7 +13,7 @@ use dynamo_session::commands::forms::{OperationForm, Verb};
 use dynamo_session::selection::topic::Topic;
 use dynamo_session::shown::Shown;
 use options::{Options, node_labels};
-use request::{Request, has_long_fields};
+use request::{Request, has_long_value};
 use result::{hidden_put, losses, result, result_line};
 use state::{RequestState, use_request};
 
@@ -110,7 +110,7 @@ pub(crate) fn Write(props: &WriteProps) -> Html {
     let class = classes!(
         "write",
         props.row.is_some().then_some("is-row"),
-        has_long_fields(state).then_some("has-long-fields"),
+        has_long_value(state).then_some("has-long-value"),
         merge.is_some().then_some("can-merge"),
         props.can_fold.then_some("can-fold"),
         is_folded.then_some("is-folded"),

@@ -4,7 +4,7 @@ use dynamo_session::commands::forms::Verb;
 
 use super::Piece;
 use super::state::RequestState;
-use super::target::{LINE, Target};
+use super::target::Target;
 use super::value::ValueField;
 use crate::kit::fields::{Field, on_enter, on_type};
 use crate::kit::hooks::find;
@@ -19,16 +19,13 @@ pub(crate) struct RequestProps {
     pub is_main: bool,
 }
 
-/// The characters that fit into Key beside Value.
-const SHORT_KEY: usize = 8;
+/// The characters that fit into Value on a row of its own.
+const LINE: usize = 26;
 
-/// Whether the key and the value need a row each.
-pub(crate) fn has_long_fields(state: &RequestState) -> bool {
-    has_long_key(state) || state.value.length > Some(LINE) || state.value.text.contains('\n')
-}
-
-fn has_long_key(state: &RequestState) -> bool {
-    state.form.key.chars().count() > SHORT_KEY
+/// Whether the value needs a row of its own. The key has no say, because Value is the next field to
+/// be clicked.
+pub(crate) fn has_long_value(state: &RequestState) -> bool {
+    state.value.length > Some(LINE) || state.value.text.contains('\n')
 }
 
 /// The fields and the buttons. Nothing here depends on the moment, so it rests while time passes.
@@ -49,7 +46,7 @@ pub(crate) fn Request(RequestProps { pieces, state, is_main }: &RequestProps) ->
     let lines = length.map_or(1, |length| length.div_ceil(LINE));
     html! {
         <>
-            <div class={classes!("request-fields", has_long_fields(state).then_some("is-long"), has_long_key(state).then_some("has-long-key"), length.map(|_| "grows"), is_open.then_some("is-open"))}>
+            <div class={classes!("request-fields", has_long_value(state).then_some("is-long"), length.map(|_| "grows"), is_open.then_some("is-open"))}>
                 <Target pieces={pieces.clone()} known={known.clone()} client={client.clone()} form={form.clone()} error={errors.key.clone()} />
                 if has(Piece::Value) { { Field { id: "put-value", label: "Value", error: errors.value.as_deref(), ..Field::default() }.around(html! {
                     <>

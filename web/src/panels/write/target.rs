@@ -6,7 +6,6 @@ use dynamo_core::{ClientId, Key};
 use dynamo_session::session::Select;
 use dynamo_session::trace::index::clients;
 use dynamo_session::trace::shared::SharedRun;
-use dynamo_session::words::text;
 
 use super::{FormState, Piece, change};
 use crate::kit::fields::{Field, on_type, use_select};
@@ -14,8 +13,6 @@ use crate::kit::hooks::{find, use_media};
 use crate::kit::prelude::*;
 use crate::state::store::use_dispatch;
 
-/// The characters that fit into a field with a line of its own.
-pub(crate) const LINE: usize = 26;
 /// With more clients than this, they are chosen from a list.
 const MOST_SEGMENTS: usize = 4;
 /// Matches if Value has room for a row of its own, which leaves room for a button for each client.
@@ -64,16 +61,7 @@ pub(crate) fn Target(TargetProps { pieces, known, client, form, error }: &Target
         set_key(text);
         key.into_iter().for_each(|it| dispatch.dispatch(Select::Type(it)));
     };
-    // Only an `input` can suggest keys, and it cannot wrap.
-    let is_cut = form.key.chars().count() > LINE && Key::new(form.key.as_str()).is_ok();
-    let whole_key = if is_cut { text(&form.key) } else { String::new() };
-    let key = Field {
-        id: "put-key",
-        label: "Key",
-        error: error.as_deref(),
-        hint: &whole_key,
-        ..Field::default()
-    };
+    let key = Field { id: "put-key", label: "Key", error: error.as_deref(), ..Field::default() };
     html! {
         <>
             if has_segments {
@@ -99,7 +87,7 @@ pub(crate) fn Target(TargetProps { pieces, known, client, form, error }: &Target
             if pieces.contains(&Piece::Key) { { key.around(html! { <>
                 <input id="put-key" class="input" list="known-keys" autocomplete="off" spellcheck="false"
                     autocapitalize="none" autocorrect="off" aria-describedby="put-key-more" value={form.key.clone()}
-                    oninput={on_type(on_key)} />
+                    title={form.key.clone()} oninput={on_type(on_key)} />
                 <datalist id="known-keys">
                     { for known.keys.iter().map(|key| html! { <option key={key.as_str()} value={key.as_str().to_string()} /> }) }
                 </datalist>
