@@ -7,6 +7,38 @@ use dynamo_sim::randomness::Seed;
 /// How many round trips are drawn.
 const SAMPLES: usize = 200;
 
+/// The three timeouts of a request.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Timeouts {
+    /// For the response of one replica.
+    pub replica: Duration,
+    /// For the quorum.
+    pub deadline: Duration,
+    /// For the response to the client.
+    pub client: Duration,
+}
+
+impl Timeouts {
+    /// Those with which a healthy node is almost never suspected. The arguments are the median and
+    /// the p99 of one message, the delay between zones and a write to disk.
+    pub fn for_network([median, p99]: [Duration; 2], delay: Duration, disk: Duration) -> Timeouts {
+        let [median, p99, delay, disk] = [median, p99, delay, disk].map(Duration::as_micros);
+        // Twice a round trip at p99. A long tail needs twice the longest latency, which is eight
+        // times the p99.
+        let trip = if p99 > 10 * median { (16 * p99).min(8_000_000) } else { 4 * p99 };
+        Timeouts::for_replica(Duration::micros(trip + 2 * delay + 10 * disk.max(1_000)))
+    }
+
+    /// A coordinator needs time for a fallback after a replica has timed out, and a client for both.
+    fn for_replica(replica: Duration) -> Timeouts {
+        Timeouts {
+            replica,
+            deadline: Duration::micros(replica.as_micros() * 5 / 2),
+            client: Duration::micros(replica.as_micros() * 5),
+        }
+    }
+}
+
 /// A replica timeout that healthy nodes often miss.
 #[derive(Debug, PartialEq)]
 pub struct Misfit {
@@ -34,14 +66,14 @@ pub fn misfit(setup: &Setup) -> Option<Misfit> {
     if round_trip <= setup.config.answer_within {
         return None;
     }
-    // A coordinator needs time for a fallback after a replica has timed out, and a client for both.
-    let replica = (trips[SAMPLES - 1] * 3 / 2).div_ceil(10_000) * 10;
+    let replica = Duration::millis((trips[SAMPLES - 1] * 3 / 2).div_ceil(10_000) * 10);
+    let fitting = Timeouts::for_replica(replica);
     let fields = [
-        ("answer-within", setup.config.answer_within, replica),
-        ("deadline", setup.config.deadline, replica * 5 / 2),
-        ("client-timeout", setup.client_timeout, replica * 5),
+        ("answer-within", setup.config.answer_within, fitting.replica),
+        ("deadline", setup.config.deadline, fitting.deadline),
+        ("client-timeout", setup.client_timeout, fitting.client),
     ];
-    let fields = fields.into_iter().filter(|(_, now, fit)| *now < Duration::millis(*fit));
-    let fields = fields.map(|(name, _, fit)| (name, Duration::millis(fit).to_string())).collect();
+    let fields = fields.into_iter().filter(|(_, now, fit)| now < fit);
+    let fields = fields.map(|(name, _, fit)| (name, fit.to_string())).collect();
     Some(Misfit { round_trip, fields })
 }

@@ -3,6 +3,7 @@
 //! Nodes and keys are evenly spaced on the ring, so that every node is a primary of the same share
 //! of the keys. Client i is in the data centre of node i.
 
+use dynamo_analysis::timeouts::Timeouts;
 use dynamo_core::{Duration, Strictness};
 use dynamo_sim::{Time, english};
 
@@ -30,8 +31,7 @@ pub(super) struct Traffic<'a> {
     rate: u64,
     /// Counted requests of one run.
     requests: u64,
-    /// The timeout for a replica's response.
-    timeout: u64,
+    timeouts: Timeouts,
     fails_at: u64,
     counted_from: u64,
     length: u64,
@@ -41,12 +41,11 @@ impl<'a> Traffic<'a> {
     pub(super) fn new(inputs: &'a Inputs, timing: Timing, scenario: Scenario) -> Self {
         let nodes = u64::from(inputs.nodes);
         let keys = nodes * 10_u64.div_ceil(nodes).max(2);
-        let delay = if inputs.data_centres > 1 { inputs.delay.as_micros() } else { 0 };
+        let delay = if inputs.data_centres > 1 { inputs.delay } else { Duration::ZERO };
         let [median, p99] = [0, 1].map(|it| timing.messages[0][it].max(timing.messages[1][it]));
-        // Twice a round trip at p99, and the disk: a healthy node is almost never suspected.
-        // A long tail needs twice the longest delay, which is eight times the p99.
-        let trip = if p99 > 10 * median { (16 * p99).min(8_000_000) } else { 4 * p99 };
-        let timeout = trip + 2 * delay + 10 * timing.disk.max(1_000);
+        let message = [median, p99].map(Duration::micros);
+        let timeouts = Timeouts::for_network(message, delay, Duration::micros(timing.disk));
+        let timeout = timeouts.replica.as_micros();
         // A key gets a request every ten latencies, so that reads race with writes at any latency.
         // The lower bounds keep disks from queueing, and a timeout from lasting many requests.
         let latency = median.max(4 * timing.disk).max(4_000).max(timeout / 30);
@@ -68,7 +67,7 @@ impl<'a> Traffic<'a> {
             keys,
             rate,
             requests,
-            timeout,
+            timeouts,
             fails_at,
             counted_from,
             length,
@@ -111,20 +110,17 @@ impl<'a> Traffic<'a> {
         let Configuration { n, r, w, mode } = configuration;
         let (inputs, timing) = (self.inputs, self.timing);
         let Inputs { nodes, reads, .. } = inputs;
-        let Traffic { keys, rate, timeout, .. } = *self;
-        let [timeout, deadline, patience, fails_at, returns_at, length, end, disk_read, disk_write] =
-            [
-                timeout,
-                timeout * 5 / 2,
-                timeout * 5,
-                self.fails_at,
-                (3 * self.counted_from + self.length) / 4,
-                self.length,
-                self.length + timeout,
-                timing.disk_read(),
-                timing.disk_write(inputs.system),
-            ]
-            .map(Duration::micros);
+        let Traffic { keys, rate, .. } = *self;
+        let Timeouts { replica: timeout, deadline, client: patience } = self.timeouts;
+        let [fails_at, returns_at, length, end, disk_read, disk_write] = [
+            self.fails_at,
+            (3 * self.counted_from + self.length) / 4,
+            self.length,
+            self.length + timeout.as_micros(),
+            timing.disk_read(),
+            timing.disk_write(inputs.system),
+        ]
+        .map(Duration::micros);
         let positions: Vec<String> =
             (1..=keys).map(|it| format!("k{it}: {}", 2 * it - 1)).collect();
         let [latency, writes] = timing
@@ -212,7 +208,7 @@ impl<'a> Traffic<'a> {
         text += &format!(
             ", disk time {} ms{cut}, replica timeout {} ms. ",
             ms(timing.disk),
-            ms(self.timeout)
+            millis(self.timeouts.replica)
         );
         text += &format!(
             "Requests per second: {rate} on {keys} hot keys, {reads}% reads.",
