@@ -36,6 +36,8 @@ pub mod coverage;
 #[doc(hidden)]
 pub mod csv;
 #[doc(hidden)]
+pub mod data_centres;
+#[doc(hidden)]
 pub mod experiment;
 #[doc(hidden)]
 pub mod failure;

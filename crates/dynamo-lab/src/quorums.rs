@@ -1,5 +1,10 @@
 //! The quorum arithmetic that "Choose N, R and W" and "What can go wrong?" share.
 
+/// More than half of so many replicas.
+pub fn majority(replicas: u8) -> u8 {
+    replicas / 2 + 1
+}
+
 /// The quorums of one key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Quorums {

@@ -7,6 +7,7 @@ mod clicks;
 mod compared_traffic;
 mod comparing;
 mod course;
+mod data_centres;
 mod driver;
 mod edits;
 mod exports;

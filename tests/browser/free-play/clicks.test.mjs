@@ -38,7 +38,7 @@ async function click({ seed, length }) {
     if (!control) return null;
     const [label, wasOwn, oldNotice] = [name(control), isOwn(), document.querySelector(".notice")?.textContent];
     const mayRemove = /^(Undo|Redo)$/.test(label) || control.closest(".step-change") || label === "Delete" && control.closest(".steps");
-    const isNewCluster = /^\d+ nodes$/.test(label);
+    const isNewCluster = /^(Start with )?\d+ nodes$/.test(label);
     if (wasOwn) own = work();
     if (control.matches("select")) control.selectedIndex = Math.floor(random() * control.length);
     // A minute of traffic in each frame would fill the run.

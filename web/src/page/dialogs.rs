@@ -15,7 +15,7 @@ use crate::adapters::pictures::Diagrams;
 use crate::kit::dialog::{self, Dialog};
 use crate::kit::prelude::*;
 use crate::lesson::hand_in::HandInDialog;
-use crate::panels::cluster::new_cluster::size_dialog;
+use crate::panels::cluster::new_cluster::NewClusterDialog;
 use crate::panels::merge::ConflictDialog;
 use crate::panels::run_text::RunText;
 use crate::panels::share::{Share, SharePractice};
@@ -77,7 +77,7 @@ pub(crate) fn dialog(
         },
         Open::Help => html! { <Help {on_close} /> },
         Open::Conflict(proposal) => html! { <ConflictDialog {proposal} {on_close} /> },
-        Open::NewCluster => size_dialog(dispatch, on_close),
+        Open::NewCluster => html! { <NewClusterDialog {on_close} /> },
         Open::ResetProgress => reset_progress_dialog(dispatch, on_close),
         Open::FullValue(text) => html! { <FullValue {text} {on_close} /> },
         Open::OtherNodes(list) => {

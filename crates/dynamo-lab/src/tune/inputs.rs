@@ -13,6 +13,7 @@ use dynamo_sim::{Command, Script, View};
 
 use super::{Configuration, Requirement, Requirements, parse};
 use crate::csv::decimal;
+use crate::data_centres::DEFAULT_DELAY;
 use crate::histogram::{Histogram, SampleRun};
 
 const MAX_DATA_CENTRES: u16 = 5;
@@ -167,7 +168,7 @@ impl Default for Inputs {
         Inputs {
             nodes: 5,
             data_centres: 1,
-            delay: Duration::millis(40),
+            delay: DEFAULT_DELAY,
             median: Duration::millis(4),
             p99: Duration::millis(15),
             reads: Workload::default().reads,

@@ -10,6 +10,7 @@ use dynamo_sim::{Time, english};
 use super::fit::Timing;
 use super::inputs::millis;
 use super::{Configuration, Inputs, Scenario, System, TuneInput};
+use crate::data_centres;
 use crate::measure::Scope;
 
 /// Requests of one run are correlated, so runs are short.
@@ -233,7 +234,8 @@ fn zones(inputs: &Inputs) -> String {
     }
     let [nodes, clients] = ['n', 'c'].map(|letter| {
         let members = |zone: u16| list(inputs, letter, &|node| node % count == zone % count);
-        let zones = (1..=count).map(|zone| format!("dc{zone}:{}", members(zone)));
+        let zones =
+            (1..=count).map(|zone| format!("{}:{}", data_centres::zone(zone), members(zone)));
         zones.collect::<Vec<_>>().join(", ")
     });
     format!(" zones=\"{nodes}\" client-zones=\"{clients}\" zone-delay={delay}")

@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use dynamo_analysis::overview::Mode;
 use dynamo_core::Key;
+use dynamo_lab::data_centres::DataCentres;
 use dynamo_sim::history::link::Link;
 use dynamo_sim::history::recorded::Recorded;
 use dynamo_sim::history::{Bookmark, Saved};
@@ -49,6 +50,8 @@ pub enum Navigate {
     Reset,
     /// The same with so many nodes.
     NewCluster(u16),
+    /// The same in several data centres.
+    NewDataCentres(DataCentres),
     /// Turns to free play. A run that the user is playing with comes along.
     FreePlay,
     /// Returns to the run that waits in free play, as Back does.
@@ -110,8 +113,9 @@ impl Session {
                 self.document_mut().change_study(&|study| study.is_skipped_to = true);
             }
             Navigate::NewRun(setup) => self.begin(*setup),
-            Navigate::Reset => self.new_cluster(free_play().nodes),
-            Navigate::NewCluster(nodes) => self.new_cluster(nodes),
+            Navigate::Reset => self.new_cluster(free_play()),
+            Navigate::NewCluster(nodes) => self.new_cluster(Setup { nodes, ..free_play() }),
+            Navigate::NewDataCentres(centres) => self.new_cluster(centres.applied_to(free_play())),
             Navigate::FreePlay => self.turn_to_free_play(),
             Navigate::OwnRun => self.return_to_own(),
             Navigate::Revisit(handle) => self.revisit(handle),
@@ -178,11 +182,11 @@ impl Session {
         key_or_first(self.selection.focus.as_ref())
     }
 
-    /// Starts again with so many nodes, in the same mode.
-    fn new_cluster(&mut self, nodes: u16) {
+    /// Starts again in the same mode.
+    fn new_cluster(&mut self, setup: Setup) {
         let topic = self.selection.topic();
         let before = self.document.tree.clone();
-        self.reset(Setup { nodes, ..free_play() });
+        self.reset(setup);
         self.show_topic(topic);
         // Otherwise the button would seem to be dead.
         if self.document.tree == before && self.notice.is_none() {

@@ -22,7 +22,7 @@ const NAMING_WIDTH: f64 = 14.0;
 /// The title of a run without steps.
 const EMPTY: &str = "Empty cluster";
 
-/// Whether a run is as New cluster makes it, with any number of nodes.
+/// Whether a run is as New cluster makes it in one data centre, with any number of nodes.
 pub(crate) fn is_untouched(tree: &BranchTree) -> bool {
     let script = tree.trunk();
     let has_content = !script.lines.is_empty() || !tree.branches().is_empty();
