@@ -37,6 +37,8 @@ pub struct Selection {
     pub entered: Moment,
     /// Whether the focused key has been typed since the last command.
     pub is_typed: bool,
+    /// The key that the user last typed. A new cluster begins with it.
+    pub(super) typed_key: Option<Key>,
     /// The selected node, client, key, message or request.
     pub pick: Option<Pick>,
     pub(super) inspection: Inspection,
@@ -105,6 +107,7 @@ impl Selection {
     /// Focuses a key as it is typed, in any mode.
     pub(super) fn type_key(&mut self, key: Key) {
         self.pick.take_if(|it| matches!(it, Pick::Key(_)));
+        self.typed_key = Some(key.clone());
         (self.focus, self.own_key, self.is_typed) = (Some(key), None, true);
     }
 

@@ -183,6 +183,16 @@ fn a_new_cluster_has_the_chosen_size_and_is_undone() {
 }
 
 #[test]
+fn a_new_cluster_keeps_only_a_key_that_was_typed() {
+    let pet = dynamo_core::Key::new("pet").unwrap();
+    let typed = Session::default().reduce(Select::Type(pet.clone()));
+    let used = press(&typed, Preset::Conflict);
+    assert_eq!(used.reduce(Navigate::NewCluster(7)).selection.focus, Some(pet));
+    let new = played(&["c1 put cart milk"], Topic::OneKey).reduce(Navigate::NewCluster(7));
+    assert_eq!(new.selection.focus, Session::default().selection.focus);
+}
+
+#[test]
 fn a_lost_disk_does_not_change_how_the_news_spread() {
     let spread = |lines: &[&str]| {
         let session = waited(&played(lines, Topic::Gossip), 5_000);

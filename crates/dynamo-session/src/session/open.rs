@@ -182,11 +182,15 @@ impl Session {
         key_or_first(self.selection.focus.as_ref())
     }
 
-    /// Starts again in the same mode.
+    /// Starts again in the same mode, and with the key that the user has typed.
     fn new_cluster(&mut self, setup: Setup) {
         let topic = self.selection.topic();
         let before = self.document.tree.clone();
+        let typed_key = self.selection.typed_key.clone();
         self.reset(setup);
+        if let Some(key) = typed_key {
+            self.selection_mut().type_key(key);
+        }
         self.show_topic(topic);
         // Otherwise the button would seem to be dead.
         if self.document.tree == before && self.notice.is_none() {
