@@ -3,6 +3,7 @@
 mod abridged;
 pub(crate) mod choices;
 pub(crate) mod enlarge;
+pub(crate) mod quorum_mode;
 pub(crate) mod reading;
 mod term;
 mod value;

@@ -10,6 +10,7 @@ pub mod offers;
 pub mod plan;
 pub mod presets;
 pub mod proposal;
+pub mod quorum;
 pub(crate) mod routing;
 pub mod settings;
 pub mod what_if;

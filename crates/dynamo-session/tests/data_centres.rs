@@ -1,14 +1,27 @@
 //! Free play in several data centres.
 
 use dynamo_analysis::timeouts::misfit;
+use dynamo_core::{Fact, Strictness};
 use dynamo_lab::data_centres::DataCentres;
-use dynamo_session::session::{Navigate, Session};
-use dynamo_sim::Script;
+use dynamo_session::commands::offers::quorum_limits;
+use dynamo_session::commands::presets::Preset;
+use dynamo_session::commands::quorum::fewest_replicas;
+use dynamo_session::session::{Action, Navigate, Session};
+use dynamo_sim::trace::Ended;
+use dynamo_sim::{Moment, Run, Script, Time, TraceEvent};
 
-use crate::integration::driver::script;
+use crate::integration::driver::{after, cluster, command, key, script, view};
 
 fn new_cluster(count: u8, nodes: u8, replicas: u8) -> Session {
     Session::default().begun_by(Navigate::NewDataCentres(DataCentres { count, nodes, replicas }))
+}
+
+fn press(session: &Session, preset: Preset) -> Session {
+    after(session, Action::in_turn(preset))
+}
+
+fn quorum(session: &Session) -> (u8, u8, u8) {
+    view(session).quorum().into()
 }
 
 #[test]
@@ -23,4 +36,54 @@ fn a_new_cluster_has_zones_with_a_client_each_and_timeouts_that_fit() {
     for (count, nodes, replicas) in [(2, 1, 1), (3, 3, 2), (3, 6, 5)] {
         assert_eq!(misfit(&setup(&script(&new_cluster(count, nodes, replicas)))), None);
     }
+}
+
+#[test]
+fn a_healthy_cluster_suspects_nobody_and_fails_no_request_in_any_mode() {
+    for mode in [Strictness::Local, Strictness::Strict, Strictness::Sloppy] {
+        let text = script(&press(&new_cluster(3, 4, 3), Preset::Mode(mode)));
+        let mut busy: Script = text.parse().expect(&text);
+        let traffic = "workload clients=3 rate=30 length=2s".parse().expect("a command");
+        busy.insert(Moment::at(Time(100_000)), traffic);
+        busy.until = Some(Time(3_000_000));
+        let run = Run::new(busy);
+        let has_trouble = run.trace().iter().any(|(_, record)| match &record.event {
+            TraceEvent::Noted { fact, .. } => matches!(fact, Fact::Suspected { .. }),
+            TraceEvent::OperationEnded { ended, .. } => {
+                matches!(ended, Ended::Failed(_) | Ended::Unknown(_))
+            }
+            _ => false,
+        });
+        assert!(!has_trouble, "{mode}");
+    }
+}
+
+#[test]
+fn a_majority_stays_a_majority_when_the_mode_changes() {
+    let strict = press(&new_cluster(3, 3, 3), Preset::Mode(Strictness::Strict));
+    assert_eq!(quorum(&strict), (9, 5, 5));
+    let notice = &strict.notice.as_ref().expect("a notice").text;
+    assert_eq!(notice, "This quorum counts all 9 replicas, so now R = 5 and W = 5.");
+    assert_eq!(quorum(&strict.reduce(Action::Undo)), (9, 2, 2));
+    let sloppy = press(&strict, Preset::Mode(Strictness::Sloppy));
+    assert_eq!(quorum(&sloppy), (9, 5, 5));
+    assert_eq!(quorum(&press(&sloppy, Preset::Mode(Strictness::Local))), (9, 2, 2));
+    let uneven = after(&after(&strict, command("set r=1")), command("set w=9"));
+    assert_eq!(quorum(&press(&uneven, Preset::Mode(Strictness::Local))), (9, 1, 3));
+}
+
+#[test]
+fn a_local_quorum_is_offered_only_sizes_that_every_zone_has() {
+    let local = new_cluster(3, 3, 3);
+    assert_eq!(quorum_limits(&view(&local)), [9, 3]);
+    assert_eq!(fewest_replicas(&view(&local)), 3);
+    let stages = Preset::Replicas(5).stages(&view(&local), &key()).expect("stages");
+    let lines: Vec<String> = stages.concat().iter().map(ToString::to_string).collect();
+    assert_eq!(lines, ["set r=1", "set w=1", "replicas 5"]);
+    assert!(Preset::Replicas(2).stages(&view(&local), &key()).is_err());
+
+    let uneven = cluster("nodes=6 n=6 r=1 w=1 mode=local-quorum zones=\"a: n1-n5, b: n6\"");
+    assert_eq!(quorum_limits(&view(&uneven)), [6, 1]);
+    let too_few = cluster("nodes=3 n=2 zones=\"a: n1, b: n2, c: n3\"");
+    assert!(Preset::Mode(Strictness::Local).stages(&view(&too_few), &key()).is_err());
 }

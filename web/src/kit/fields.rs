@@ -173,6 +173,9 @@ pub(crate) struct NumberChoiceProps {
     pub about: AttrValue,
     /// The current number.
     pub now: u8,
+    /// The lowest number.
+    #[prop_or(1)]
+    pub least: u8,
     /// The highest number.
     pub most: u8,
     /// Called with the chosen number.
@@ -186,10 +189,10 @@ pub(crate) struct NumberChoiceProps {
     pub obstacle: Option<String>,
 }
 
-/// A list of the numbers from 1.
+/// A list of consecutive numbers.
 #[component]
 pub(crate) fn NumberChoice(props: &NumberChoiceProps) -> Html {
-    let NumberChoiceProps { label, about, now, most, is_costly, obstacle, .. } = props;
+    let NumberChoiceProps { label, about, now, least, most, is_costly, obstacle, .. } = props;
     let (pending, is_key_down) = (use_state_eq(|| None::<String>), use_mut_ref(|| false));
     let now_text = now.to_string();
     let shown = (*pending).clone().unwrap_or_else(|| now_text.clone());
@@ -228,12 +231,12 @@ pub(crate) fn NumberChoice(props: &NumberChoiceProps) -> Html {
             move |_: FocusEvent| pending.clone()
         })
     });
-    let numbers = (1..=*most.max(now)).map(|it| it.to_string());
+    let numbers = (*least.min(now)..=*most.max(now)).map(|it| it.to_string());
     html! {
         <label class="labelled" title={obstacle.clone().unwrap_or_else(|| about.to_string())}>
             { label }
             <select ref={node} class="input" aria-label={about} aria-disabled={obstacle.as_ref().map(|_| "true")} {onchange} {onkeydown} {onblur}>
-                { for numbers.map(|it| html! { <option selected={it == shown}>{ it }</option> }) }
+                { for numbers.map(|it| html! { <option key={it.clone()} selected={it == shown}>{ &it }</option> }) }
             </select>
             if pending.is_some() { <span class="pending" role="status">{ "Press Enter to apply" }</span> }
         </label>

@@ -81,7 +81,7 @@ fn parts(
         Control::N => Replicas::of(shown, key).html(dispatch),
         Control::R => settings().r(dispatch),
         Control::W => settings().w(dispatch),
-        Control::Sloppy => settings().sloppy(dispatch),
+        Control::Sloppy => settings().mode.html(dispatch),
         Control::AddKeys => button(members::add_keys()),
         Control::AddNode => preset("Add node", Preset::AddNode),
         Control::Tokens => token_choice(shown, key, dispatch),

@@ -1,6 +1,5 @@
 //! "What can go wrong?": four questions about the present N, R and W, each with a demonstration.
 
-mod settings;
 mod values;
 mod wording;
 
@@ -18,6 +17,7 @@ use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::view::RequestView;
 use wasm_bindgen::JsValue;
 
+use super::cluster::settings::Settings;
 use super::quorums;
 use super::search::FindCounterexample;
 use crate::kit::hooks::find;
@@ -65,7 +65,7 @@ fn answers(shown: &Shown, dispatch: &Dispatch, last: &Rc<RefCell<Last>>) -> Html
     let Some(answers) = answers else {
         return html! {
             <>
-                { settings::controls(dispatch, &shown.in_turn()) }
+                { quorum_controls(dispatch, &shown.in_turn()) }
                 <p>{ "These answers cover sloppy and strict quorums without zones. This cluster is not covered." }</p>
                 <p>{ link(Tool::Laboratory, "Compare settings in the laboratory") }</p>
             </>
@@ -107,12 +107,19 @@ fn answers(shown: &Shown, dispatch: &Dispatch, last: &Rc<RefCell<Last>>) -> Html
     };
     html! {
         <>
-            { settings::controls(dispatch, &shown.in_turn()) }
+            { quorum_controls(dispatch, &shown.in_turn()) }
             { quorums::drawing(shown, true) }
             <ul class="plain">{ for Risk::QUESTIONS.map(card) }</ul>
             <p>{ link(Tool::Laboratory, "Which N, R and W should I choose?") }</p>
         </>
     }
+}
+
+/// N, R, W and the quorum mode, because the panel may cover the controls of free play.
+fn quorum_controls(dispatch: &Dispatch, turn: &Shown) -> Html {
+    let Some(key) = turn.form_key() else { return Html::default() };
+    let settings = Settings::of(turn, &key, false);
+    html! { <>{ settings.numbers(dispatch) }{ settings.mode.html(dispatch) }</> }
 }
 
 /// Offers a stale read after a get that was fresh although its quorum guarantees no overlap.

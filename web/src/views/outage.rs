@@ -4,15 +4,17 @@ use dynamo_analysis::overview::{Inventory, Outage, Placement, Prediction, Predic
 use dynamo_core::{Key, RequestId, Strictness};
 use dynamo_explain::phrases::overview::{refuge_words, working_keys};
 use dynamo_scene::palette::risk_class;
+use dynamo_session::commands::quorum::counted_replicas;
 use dynamo_session::session::{Action, Select, UserInput};
 use dynamo_sim::script::{OperationCommand, OperationKind, Setting};
 use dynamo_sim::{Command, View, english};
 use yew::prelude::*;
 
 use super::bar::bar;
-use crate::kit::fields::{NumberChoice, switch};
+use crate::kit::fields::NumberChoice;
 use crate::kit::hooks::focus_first;
 use crate::kit::tag;
+use crate::parts::quorum_mode::QuorumMode;
 use crate::state::store::Dispatch;
 use crate::words::{R_LABEL, W_LABEL};
 
@@ -144,8 +146,9 @@ fn working(view: &View, inventory: &Inventory, outage: &Outage, dispatch: &Dispa
     let send = dispatch.clone();
     let is_free = dispatch.session().offers().shortcuts;
     let set = Callback::from(move |it| send.dispatch(Action::in_turn(Command::Set(it))));
+    let most = counted_replicas(view, mode, n.min(requested));
     let choice = |label: &'static str, about: &'static str, now: u8, setting: fn(u8) -> Setting| {
-        html! { <NumberChoice {label} {about} {now} most={n.min(requested)} on_choose={set.reform(setting)} /> }
+        html! { <NumberChoice {label} {about} {now} {most} on_choose={set.reform(setting)} /> }
     };
     html! {
         <>
@@ -159,7 +162,7 @@ fn working(view: &View, inventory: &Inventory, outage: &Outage, dispatch: &Dispa
             </table>
             <div class="outage-controls" hidden={!is_free}>
                 <div class="quorum-numbers">{ choice("R", R_LABEL, r, Setting::R) }{ choice("W", W_LABEL, w, Setting::W) }</div>
-                { switch("Sloppy quorum", column == 0, set.reform(|on: bool| Setting::Mode(MODES[usize::from(!on)]))) }
+                { QuorumMode::of(view).html(dispatch) }
             </div>
             { tag::hint(notes) }
             <div class="outage-controls" hidden={!is_free}>{ get.unwrap_or_default() }</div>

@@ -12,6 +12,7 @@ use dynamo_sim::{Command, Setup, View, transcript};
 use crate::commands::forms::sentence;
 use crate::commands::presets::partition::NEEDS_TWO_NODES;
 use crate::commands::presets::{Preset, conflict};
+use crate::commands::quorum::counted_replicas;
 use crate::trace::cluster::check_quorum;
 use crate::trace::shared::SharedRun;
 
@@ -112,7 +113,8 @@ pub fn quorum_limits(view: &View) -> [u8; 2] {
         true => n,
         false => (1..n).rfind(applies).unwrap_or(1),
     };
-    [u8::try_from(members).unwrap_or(u8::MAX).max(n), most]
+    let counted = counted_replicas(view, view.settings.strictness, n).max(1);
+    [u8::try_from(members).unwrap_or(u8::MAX).max(n), most.min(counted)]
 }
 
 /// The partitioning strategy once all membership changes are complete.

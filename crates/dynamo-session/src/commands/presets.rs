@@ -7,12 +7,11 @@ use dynamo_core::{
     Change, ClientId, Key, Member, NodeId, RequestId, Strategy, Strictness, Value, Versioning,
 };
 use dynamo_sim::reach::{are_connected, is_running, unreachable};
-use dynamo_sim::script::{
-    ContextChoice, MAX_CLIENTS, MAX_NODES, OperationCommand, OperationKind, Setting,
-};
+use dynamo_sim::script::{ContextChoice, MAX_CLIENTS, MAX_NODES, OperationCommand, OperationKind};
 use dynamo_sim::{Command, View};
 
 use crate::commands::conflict::conflicting_values;
+use crate::commands::quorum::{change_mode, change_replicas};
 
 const NO_REPLICA_UP: &str = "All primary replicas of this key are down. Restart one first.";
 
@@ -21,6 +20,8 @@ const NO_REPLICA_UP: &str = "All primary replicas of this key are down. Restart 
 pub enum Preset {
     /// Changes N, and lowers R and W if they would exceed it.
     Replicas(u8),
+    /// Changes the quorum mode, and R and W if it counts other replicas.
+    Mode(Strictness),
     /// Gives every node this many tokens for each unit of its weight.
     Tokens(u16),
     /// Lets a new node join.
@@ -47,7 +48,9 @@ impl Preset {
     pub fn stages(self, view: &View, key: &Key) -> Result<Vec<Vec<Command>>, String> {
         let command = match self {
             Preset::Replicas(n) if n == view.quorum().n() => return Ok(Vec::new()),
-            Preset::Replicas(n) => return Ok(vec![replicas(view, n)]),
+            Preset::Replicas(n) => return Ok(vec![change_replicas(view, n)?]),
+            Preset::Mode(mode) if mode == view.settings.strictness => return Ok(Vec::new()),
+            Preset::Mode(mode) => return Ok(vec![change_mode(view, mode)?]),
             Preset::Conflict => {
                 return conflict(
                     view,
@@ -91,17 +94,6 @@ fn reweigh(view: &View, node: NodeId, weight: u8) -> Result<Vec<Vec<Command>>, S
     }
     let join = Change::Join(Member { weight, ..member.clone() });
     Ok(vec![vec![membership(Change::Leave(node))], vec![membership(join)]])
-}
-
-fn replicas(view: &View, n: u8) -> Vec<Command> {
-    let settings = &view.settings;
-    let lowered = [
-        (settings.quorum.r(), Setting::R(n)),
-        (settings.quorum.w(), Setting::W(n)),
-        (settings.strictness.primaries(1), Setting::Mode(Strictness::Primaries(n))),
-    ];
-    let lowered = lowered.into_iter().filter(|(now, _)| *now > n).map(|it| Command::Set(it.1));
-    lowered.chain([membership(Change::Replicas(n))]).collect()
 }
 
 /// The first unused node, in the zone with the fewest members.

@@ -1,10 +1,11 @@
 //! Applies the user's commands at the playhead, and plays them to their result.
 
 use dynamo_analysis::overview::Mode;
-use dynamo_core::{Change, ClientId, Duration};
+use dynamo_core::{Change, ClientId, Duration, Strictness};
 use dynamo_sim::script::OperationCommand;
+use dynamo_sim::script::settings::Settings;
 use dynamo_sim::trace::Refused;
-use dynamo_sim::{Command, Moment, TraceEvent};
+use dynamo_sim::{Command, Moment, TraceEvent, View};
 
 use super::Session;
 use crate::commands::presets::{Preset, partition};
@@ -79,7 +80,7 @@ impl Session {
             Preset::Conflict | Preset::Weight(..) => self.finish_step(),
             _ if self.document.is_lesson() || self.player.has_stages() => self.skip_to_result(),
             Preset::AddNode => {}
-            Preset::Replicas(_) | Preset::Tokens(_) | Preset::RemoveNode(_) => {
+            Preset::Replicas(_) | Preset::Mode(_) | Preset::Tokens(_) | Preset::RemoveNode(_) => {
                 self.wait_for_membership();
             }
         }
@@ -88,10 +89,10 @@ impl Session {
         if stages.is_empty() {
             return Ok(());
         }
-        let lowers_quorum = matches!(stages[0][..], [Command::Set(_), ..]);
+        let notice = quorum_notice(preset, &stages[0], &self.view());
         self.submit_all(stages)?;
-        if let (Preset::Replicas(n), true) = (preset, lowers_quorum) {
-            self.say_briefly(format!("A quorum cannot exceed N, so it is lowered to {n}, too."));
+        if let Some(notice) = notice {
+            self.say_briefly(notice);
         }
         if let Preset::Weight(node, _) = preset {
             let name = self.view().name(node);
@@ -331,5 +332,27 @@ impl Session {
             self.say(problems::no_longer_apply(&refused), false);
         }
         Ok(())
+    }
+}
+
+/// Says why a change of N or of the mode has changed the size of a quorum, too.
+fn quorum_notice(preset: Preset, commands: &[Command], before: &View) -> Option<String> {
+    if commands.len() < 2 {
+        return None;
+    }
+    let mut after = Settings::clone(&before.settings);
+    commands.iter().for_each(|command| after.apply(command));
+    let (n, r, w) = after.quorum.into();
+    match preset {
+        Preset::Replicas(_) | Preset::Mode(_) if after.strictness == Strictness::Local => Some(
+            format!("A local quorum counts the replicas of one zone, so now R = {r} and W = {w}."),
+        ),
+        Preset::Mode(_) => {
+            Some(format!("This quorum counts all {n} replicas, so now R = {r} and W = {w}."))
+        }
+        Preset::Replicas(n) => {
+            Some(format!("A quorum cannot exceed N, so it is lowered to {n}, too."))
+        }
+        _ => None,
     }
 }

@@ -1,10 +1,11 @@
 //! The group with N, R and W.
 
 use dynamo_core::quorum::Quorum;
-use dynamo_core::{Key, Strictness, Versioning};
+use dynamo_core::{Key, Versioning};
 use dynamo_lab::risks::Answers;
 use dynamo_session::commands::offers::{self, obstacle};
 use dynamo_session::commands::presets::Preset;
+use dynamo_session::commands::quorum::fewest_replicas;
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Action, Replaying, Select};
 use dynamo_session::shown::Shown;
@@ -15,6 +16,7 @@ use super::group;
 use crate::kit::fields::{NumberChoice, switch};
 use crate::kit::prelude::*;
 use crate::kit::tag;
+use crate::parts::quorum_mode::QuorumMode;
 use crate::state::store::Dispatch;
 use crate::words::{N_LABEL, R_LABEL, W_LABEL};
 
@@ -24,7 +26,7 @@ pub(crate) struct Settings {
     replicas: Replicas,
     /// The highest R or W.
     most: u8,
-    is_sloppy: bool,
+    pub mode: QuorumMode,
     /// Whether it is sloppy, but no fallback may store a hint.
     lacks_handoff: bool,
     /// Whether R + W ≤ N, in a cluster for which that decides whether quorums overlap.
@@ -39,15 +41,14 @@ impl Settings {
         let (settings, quorum) = (&view.settings, view.quorum());
         let [_, most] = offers::quorum_limits(view);
         let is_covered = || Answers::of(&shown.run.get().script().setup, view).is_some();
-        let is_sloppy =
-            matches!(settings.strictness, Strictness::Sloppy | Strictness::Primaries(_));
+        let mode = QuorumMode::of(view);
         Settings {
             quorum,
             is_weak: quorum.r() + quorum.w() <= quorum.n() && is_covered(),
             replicas: Replicas::of(shown, key),
             most,
-            is_sloppy,
-            lacks_handoff: is_sloppy && !settings.config.hinted_handoff,
+            mode,
+            lacks_handoff: mode.is_sloppy() && !settings.config.hinted_handoff,
             is_lww: can_reset.then_some(settings.config.versions == Versioning::Newest),
         }
     }
@@ -69,7 +70,7 @@ impl Settings {
             <>
                 { self.numbers(dispatch) }
                 <div class="switches">
-                    { self.sloppy(dispatch) }
+                    { self.mode.html(dispatch) }
                     if let Some(is_on) = self.is_lww { { switch("Last write wins", is_on, lww) } }
                 </div>
                 if self.lacks_handoff { { tag::hint("A sloppy quorum needs hinted handoff, which is off.") } }
@@ -97,12 +98,6 @@ impl Settings {
     pub(crate) fn w(&self, dispatch: &Dispatch) -> Html {
         html! { <NumberChoice label="W" about={W_LABEL} now={self.quorum.w()} most={self.most} on_choose={setter(dispatch, Setting::W)} /> }
     }
-
-    pub(crate) fn sloppy(&self, dispatch: &Dispatch) -> Html {
-        let mode =
-            |is_on| Setting::Mode(if is_on { Strictness::Sloppy } else { Strictness::Strict });
-        switch("Sloppy quorum", self.is_sloppy, setter(dispatch, mode))
-    }
 }
 
 /// A callback that gives a setting its new value.
@@ -115,6 +110,7 @@ fn setter<T: 'static>(dispatch: &Dispatch, setting: fn(T) -> Setting) -> Callbac
 #[derive(PartialEq)]
 pub(crate) struct Replicas {
     n: u8,
+    least: u8,
     most: u8,
     obstacle: Option<String>,
 }
@@ -123,20 +119,22 @@ impl Replicas {
     pub(crate) fn of(shown: &Shown, key: &Key) -> Replicas {
         let (view, n) = (&shown.view, shown.view.quorum().n());
         let [most, _] = offers::quorum_limits(view);
+        let least = fewest_replicas(view);
         // A change back to the N in effect is the one most likely to be refused.
-        let other =
-            [view.ring.replicas(view.founding.n()), 1].into_iter().find(|other| *other != n);
+        let in_effect = view.ring.replicas(view.founding.n()).max(least);
+        let other = [in_effect, least].into_iter().find(|other| *other != n).unwrap_or(least + 1);
         Replicas {
             n,
+            least,
             most,
-            obstacle: obstacle(&shown.run, view, key, Preset::Replicas(other.unwrap_or(2))),
+            obstacle: obstacle(&shown.run, view, key, Preset::Replicas(other)),
         }
     }
 
     pub(crate) fn html(&self, dispatch: &Dispatch) -> Html {
         let dispatch = dispatch.clone();
         html! {
-            <NumberChoice label="N" about={N_LABEL} now={self.n} most={self.most} is_costly=true
+            <NumberChoice label="N" about={N_LABEL} now={self.n} least={self.least} most={self.most} is_costly=true
                 obstacle={self.obstacle.clone()} on_choose={move |n| dispatch.dispatch(Action::in_turn(Preset::Replicas(n)))} />
         }
     }

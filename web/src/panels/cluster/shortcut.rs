@@ -20,14 +20,14 @@ pub(crate) fn quorum_button(quorum: Quorum, shows_fields: &UseStateHandle<bool>)
     }
 }
 
-/// N, R, W and the switch for a sloppy quorum. `turn` is the run where a change applies.
+/// N, R, W and the quorum mode. `turn` is the run where a change applies.
 pub(crate) fn quorum_row(turn: &Shown, dispatch: &Dispatch) -> Html {
     let Some(key) = turn.form_key() else { return Html::default() };
     let settings = Settings::of(turn, &key, false);
     html! {
         <div class="quorum-row" role="group" aria-label="Quorum">
             { settings.numbers(dispatch) }
-            { settings.sloppy(dispatch) }
+            { settings.mode.html(dispatch) }
         </div>
     }
 }
