@@ -28,6 +28,12 @@ pub fn zone(view: &View, node: NodeId) -> Option<&Zone> {
     member.or_else(|| view.founding.ring.member(node)).map(|member| &member.zone)
 }
 
+/// Whether a node is in a client's zone. A client without a zone is near every node.
+pub fn is_in_zone_of(view: &View, client: ClientId, node: NodeId) -> bool {
+    let own = view.links.client_zones().get(&client);
+    own.is_none_or(|own| zone(view, node).is_some_and(|zone| zone.as_str() == own))
+}
+
 /// The clients that have sent a request, are in a zone or are named by a partition. Before there
 /// is any, it is the one that sends the first request.
 pub fn clients(view: &View) -> Vec<ClientId> {

@@ -1,16 +1,18 @@
 //! Free play in several data centres.
 
+use dynamo_analysis::network::is_in_zone_of;
 use dynamo_analysis::timeouts::misfit;
-use dynamo_core::{Fact, Strictness};
+use dynamo_core::{ClientId, Fact, Strictness};
 use dynamo_lab::data_centres::DataCentres;
 use dynamo_session::commands::offers::quorum_limits;
 use dynamo_session::commands::presets::Preset;
+use dynamo_session::commands::proposal::siblings;
 use dynamo_session::commands::quorum::fewest_replicas;
 use dynamo_session::session::{Action, Navigate, Session};
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{Moment, Run, Script, Time, TraceEvent};
 
-use crate::integration::driver::{after, cluster, command, key, script, view};
+use crate::integration::driver::{after, cluster, command, key, script, submitted, view};
 
 fn new_cluster(count: u8, nodes: u8, replicas: u8) -> Session {
     Session::default().begun_by(Navigate::NewDataCentres(DataCentres { count, nodes, replicas }))
@@ -86,4 +88,54 @@ fn a_local_quorum_is_offered_only_sizes_that_every_zone_has() {
     assert_eq!(quorum_limits(&view(&uneven)), [6, 1]);
     let too_few = cluster("nodes=3 n=2 zones=\"a: n1, b: n2, c: n3\"");
     assert!(Preset::Mode(Strictness::Local).stages(&view(&too_few), &key()).is_err());
+}
+
+/// c1 and c2 share a zone.
+fn written_by_hand() -> Session {
+    cluster("nodes=4 n=4 zones=\"a: n1 n2, b: n3 n4\" client-zones=\"a: c1 c2, b: c4 c5\"")
+}
+
+#[test]
+fn a_partition_cuts_off_a_zone_with_its_own_clients() {
+    let cut = |session: &Session| {
+        Preset::Partition.stages(&view(session), &key()).expect("stages").concat().remove(0)
+    };
+    let parsed = |line: &str| line.parse::<dynamo_sim::Command>().expect(line);
+    assert_eq!(cut(&new_cluster(3, 2, 2)), parsed("partition n1 n2 n5 n6 c1 c3 from n3 n4 c2"));
+    assert_eq!(cut(&written_by_hand()), parsed("partition n1 n2 c1 c2 from n3 n4 c4 c5"));
+
+    let strict = press(&new_cluster(3, 3, 3), Preset::Mode(Strictness::Strict));
+    let parted = strict.reduce(Action::in_turn(Preset::Partition));
+    let warning = &parted.notice.as_ref().expect("a warning").text;
+    assert!(warning.starts_with("c2 cannot write: W = 5 needs replicas in another"), "{warning}");
+}
+
+#[test]
+fn traffic_has_a_client_in_each_zone() {
+    let clients = |session: Session| session.document.run.next_traffic(session.playhead()).clients;
+    assert_eq!(clients(Session::default()), 2);
+    assert_eq!(clients(new_cluster(3, 1, 1)), 3);
+    assert_eq!(clients(written_by_hand()), 4);
+}
+
+#[test]
+fn a_conflict_under_a_local_quorum_ends_with_a_read_of_both_siblings() {
+    for (count, nodes, replicas) in [(3, 3, 3), (3, 2, 1), (2, 3, 2)] {
+        let session = press(&new_cluster(count, nodes, replicas), Preset::Conflict);
+        let read = siblings(&view(&session), &key(), ClientId(1));
+        assert_eq!(read.len(), 2, "{}", script(&session));
+    }
+}
+
+#[test]
+fn a_conflicting_put_stays_in_the_zone_of_its_client() {
+    let mut session = new_cluster(3, 3, 3);
+    for client in ["c1", "c2", "c3"] {
+        session = after(&session, submitted(&format!("{client} put basket {client}")));
+    }
+    let view = view(&session);
+    for put in view.minted.get(&key()).expect("versions").iter() {
+        let coordinator = view.requests.get(put).and_then(|it| it.coordinator).expect("a node");
+        assert!(is_in_zone_of(&view, put.client, coordinator), "{put}");
+    }
 }

@@ -175,7 +175,7 @@ fn with_reduced_motion_each_caption_has_a_still() {
 #[test]
 fn with_reduced_motion_traffic_keeps_the_chosen_speed() {
     let free = Session::default();
-    let endless = free.document.run.index().loads.next_traffic(free.playhead());
+    let endless = free.document.run.next_traffic(free.playhead());
     let endless = Action::in_turn(dynamo_sim::Command::Workload(endless));
     for traffic in [endless, command("workload rate=5 length=30s")] {
         let playing = free.reduce(traffic);

@@ -60,7 +60,7 @@ pub(crate) fn Traffic(TrafficProps { shown, totals }: &TrafficProps) -> Html {
                     if *is_open { { percentiles(shown) } }
                 </div>
             }
-            <form::Form next={loads.next_traffic(now)} running={loads.at(now)} />
+            <form::Form next={turn.run.next_traffic(now)} running={loads.at(now)} />
         </div>
     }
 }

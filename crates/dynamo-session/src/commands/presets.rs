@@ -2,7 +2,7 @@
 
 pub(crate) mod partition;
 
-use dynamo_analysis::network::reaches;
+use dynamo_analysis::network::{is_in_zone_of, reaches, zone};
 use dynamo_core::{
     Change, ClientId, Key, Member, NodeId, RequestId, Strategy, Strictness, Value, Versioning,
 };
@@ -117,15 +117,20 @@ pub(crate) fn conflict(
     let serves = |client, node: NodeId| is_running(view, node) && reaches(view, client, node);
     // Both writes go to the larger side of a partition, so that the read finds both.
     let reached = primaries.iter().copied().rev().filter(|it| serves(ClientId(1), *it));
-    let first = reached.max_by_key(peers).ok_or(NO_REPLICA_UP)?;
+    // For the same reason, they go to c1's zone if quorums overlap only within a zone.
+    let is_local = view.settings.strictness == Strictness::Local;
+    let rank = |node: &NodeId| (peers(node), is_local && is_in_zone_of(view, ClientId(1), *node));
+    let first = reached.max_by_key(rank).ok_or(NO_REPLICA_UP)?;
     let other = (2..=MAX_CLIENTS).map(ClientId).find(|it| serves(*it, first));
     let clients = [ClientId(1), other.ok_or(NO_REPLICA_UP)?];
     let is_second =
         |it: &NodeId| *it != first && serves(clients[1], *it) && are_connected(view, first, *it);
-    let second = primaries.into_iter().find(is_second);
+    let seconds: Vec<NodeId> = primaries.into_iter().filter(is_second).collect();
+    let overlaps = |node: &NodeId| !is_local || zone(view, *node) == zone(view, first);
+    let second = seconds.iter().copied().find(overlaps);
     let second = match view.settings.config.versions {
         Versioning::Dotted | Versioning::Newest => second.unwrap_or(first),
-        Versioning::Clocks => second.ok_or(
+        Versioning::Clocks => second.or(seconds.first().copied()).ok_or(
             "With plain vector clocks, a conflict needs two \
             connected primary replicas as coordinators. Restart nodes, heal the network or raise \
             N.",

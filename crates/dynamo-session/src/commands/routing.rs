@@ -1,6 +1,6 @@
 //! Chooses what the request form of free play leaves open, so that the picture stays simple.
 
-use dynamo_analysis::network::clients;
+use dynamo_analysis::network::{clients, is_in_zone_of};
 use dynamo_analysis::replicas::merged;
 use dynamo_core::{ClientId, Endpoint, NodeId};
 use dynamo_scene::layout::Layout;
@@ -25,7 +25,7 @@ pub(crate) fn other_coordinator(view: &View, request: &OperationCommand) -> Opti
     // During a partition, only the load balancer knows which nodes can reach a quorum.
     let is_chosen = !used.is_empty() && are_all_open(&view.links);
     let is_free = |node: &NodeId| is_chosen && !used.contains(node) && is_running(view, *node);
-    view.primaries(key).into_iter().find(is_free)
+    view.primaries(key).into_iter().filter(is_free).find(|node| is_in_zone_of(view, client, *node))
 }
 
 /// If a partition has put clients on its sides, the command that puts a new client on one, too: that

@@ -426,5 +426,6 @@ pub fn clients(run: &Run) -> Vec<ClientId> {
         Command::Workload(workload) => (1..=workload.clients).map(ClientId).collect(),
         _ => Vec::new(),
     });
-    (1..=3).map(ClientId).chain(acting).sorted_unstable().dedup().collect()
+    let in_zones = run.script().setup.client_zones.keys().copied();
+    (1..=3).map(ClientId).chain(acting).chain(in_zones).sorted_unstable().dedup().collect()
 }

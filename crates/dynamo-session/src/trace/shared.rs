@@ -14,7 +14,7 @@ use dynamo_explain::steps;
 use dynamo_explain::steps::obstacles::one_sided;
 use dynamo_explain::steps::{Caption, Ending, Repair, StepKind};
 use dynamo_sim::history::admission::Admission;
-use dynamo_sim::script::MAX_TIME;
+use dynamo_sim::script::{MAX_TIME, Workload};
 use dynamo_sim::trace::{EVENT_WORK, EventId, Refused};
 use dynamo_sim::view::Labels;
 use dynamo_sim::world::{MAX_RECORDS, MAX_WORK};
@@ -183,6 +183,11 @@ impl SharedRun {
     /// The run index.
     pub fn index(&self) -> &Rc<RunIndex> {
         &self.index
+    }
+
+    /// The traffic that the switch starts at a moment.
+    pub fn next_traffic(&self, now: Moment) -> Workload {
+        self.index.loads.next_traffic(now, &self.get().script().setup)
     }
 
     /// The health of the run so far. Each record is audited once, when it is first needed.

@@ -16,7 +16,7 @@ fn act(session: &Session, command: &str) -> Session {
 
 fn switched_on() -> Session {
     let session = Session::default();
-    let traffic = session.document.run.index().loads.next_traffic(Moment::default());
+    let traffic = session.document.run.next_traffic(Moment::default());
     act(&session, &traffic.to_string())
 }
 

@@ -41,7 +41,7 @@ fn a_join_during_a_partition_is_one_step() {
 #[test]
 fn steps_return_after_traffic() {
     let session = Session::default();
-    let traffic = session.document.run.index().loads.next_traffic(session.playhead());
+    let traffic = session.document.run.next_traffic(session.playhead());
     let on = session.reduce(Action::in_turn(Command::Workload(traffic))).reduce(Clock::Still);
     let put = on.reduce(command("workload off")).reduce(command("c1 put basket a"));
     assert!(put.document.run.index().steps.is_after_traffic());

@@ -3,7 +3,7 @@
 use crate::rate::Rate;
 use crate::script::Workload;
 use crate::trace::{Record, TraceEvent};
-use crate::{Command, Moment, Script};
+use crate::{Command, Moment, Script, Setup};
 
 /// A key that every workload uses.
 pub const FIRST_WORKLOAD_KEY: &str = "k1";
@@ -19,6 +19,12 @@ pub fn workloads(script: &Script) -> impl Iterator<Item = &Workload> {
 /// Whether a script has a workload.
 pub fn has_workload(script: &Script) -> bool {
     workloads(script).any(|it| !it.is_off())
+}
+
+/// The fewest clients, from c1 on, that include one of every zone that has any.
+fn clients_for_all_zones(setup: &Setup) -> u16 {
+    let first_of = |zone| setup.client_zones.iter().find(|(_, own)| *own == zone);
+    setup.client_zones.values().filter_map(first_of).map(|(client, _)| client.0).max().unwrap_or(0)
 }
 
 /// The workloads that have started, each with its first moment and the moment at which it ends.
@@ -69,11 +75,11 @@ impl Loads {
 
     /// The traffic that the switch starts: the last one, or else a load that a run can keep up for
     /// more than five minutes. It mostly reads, so that a healthy cluster has few siblings.
-    pub fn next_traffic(&self, now: Moment) -> Workload {
+    pub fn next_traffic(&self, now: Moment, setup: &Setup) -> Workload {
         let last = self.0.iter().rfind(|(start, _, it)| *start <= now && it.is_unlimited());
         let (length, reads) = (Workload::UNLIMITED, Rate::share("0.9").unwrap_or_default());
         let usual = Workload {
-            clients: 2,
+            clients: clients_for_all_zones(setup).max(2),
             rate: 50,
             reads,
             keys: 20,

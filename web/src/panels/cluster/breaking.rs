@@ -150,7 +150,7 @@ impl Traffic {
     pub(crate) fn of(shown: &Shown) -> Traffic {
         let loads = &shown.run.index().loads;
         let now = shown.view.moment;
-        Traffic { running: loads.at(now), next: loads.next_traffic(now) }
+        Traffic { running: loads.at(now), next: shown.run.next_traffic(now) }
     }
 
     pub(crate) fn switch(&self, dispatch: &Dispatch) -> Html {

@@ -2,7 +2,7 @@
 //! every client is on one side and reaches only that side.
 
 use dynamo_analysis::network;
-use dynamo_core::{Change, ClientId, Endpoint, Key, Member, NodeId};
+use dynamo_core::{Change, ClientId, Endpoint, Key, Member, NodeId, Strictness};
 use dynamo_scene::layout::Layout;
 use dynamo_sim::reach::{Walk, is_running};
 use dynamo_sim::script::Cut;
@@ -17,7 +17,8 @@ const SECOND: ClientId = ClientId(2);
 /// The clients that the partition separates.
 pub(crate) const CLIENTS: [ClientId; 2] = [FIRST, SECOND];
 
-/// Cuts c2 and one zone, or else c2 and a minority, off from the other nodes and clients.
+/// Cuts one zone with its clients, or else a minority, off from the other nodes and clients. Unless
+/// it has a zone of its own, c2 is cut off too.
 pub(crate) fn cut(view: &View, key: &Key) -> Result<Command, String> {
     let zone_of = |client| view.links.client_zones().get(&client).map(String::as_str);
     let zones = || view.ring.members().iter().map(|member| member.zone.as_str());
@@ -37,8 +38,10 @@ pub(crate) fn cut(view: &View, key: &Key) -> Result<Command, String> {
     }
     let others = network::clients(view).into_iter().filter(|it| ![FIRST, SECOND].contains(it));
     let clients: Vec<ClientId> = [FIRST, SECOND].into_iter().chain(others).collect();
-    let is_far =
-        |client| client == SECOND || client != FIRST && far.is_some() && zone_of(client) == far;
+    let is_far = |client| match zone_of(client) {
+        Some(zone) if network::has_zones(view) => Some(zone) == far,
+        _ => client == SECOND,
+    };
     let side = |is_apart: bool| -> Vec<Endpoint> {
         let nodes = view.nodes.keys().filter(|it| apart.contains(it) == is_apart);
         let clients = clients.iter().filter(|it| is_far(**it) == is_apart);
@@ -88,7 +91,12 @@ pub(crate) fn warning(view: &View, key: &Key) -> Option<String> {
     let members = view.ring.members();
     let up = members.iter().filter(|it| is_running(view, it.node)).count();
     let remedy = if up < members.len() { "Restart" } else { "Add" };
-    Some(if !walk.is_sloppy() && walk.primaries().len() < members.len() {
+    let is_global = view.settings.strictness != Strictness::Local;
+    Some(if is_global && network::has_zones(view) && up == members.len() {
+        format!(
+            "{who} write: W = {w} needs replicas in another zone. Lower W, or use a local quorum."
+        )
+    } else if !walk.is_sloppy() && walk.primaries().len() < members.len() {
         format!("{who} write: without a sloppy quorum, each side needs W = {w} primary replicas.")
     } else if up < 2 * usize::from(w) {
         let up = english::counted(up, "node");
