@@ -1,5 +1,6 @@
 // The mechanisms from Cassandra and Riak, used on the page.
 import assert from "node:assert/strict";
+import { expect } from "../helpers/expect.mjs";
 import { journey } from "../helpers/journey.mjs";
 import { nodeMenu } from "../helpers/nodes.mjs";
 import { allSettings, button, card, facts, onRing, seek, text, tool } from "../helpers/page.mjs";
@@ -47,8 +48,25 @@ journey("zones and the zone of a client are shown", { hash: "#open=two-data-cent
   await page.getByText(/^\d+ ms between zones$/).waitFor();
   await onRing(page, "c2").click();
   await card(page).getByText(/^This client is in zone west/).waitFor();
+});
+
+journey("three data centres get their quorum from a list, and lead to the laboratory", { hash: "#free" }, async ({ page }) => {
+  const quorumMode = page.getByRole("combobox", { name: "Quorum mode" });
+  await button(page, "New cluster").click();
+  await expect(quorumMode).toHaveCount(0);
+  const three = page.getByRole("radiogroup", { name: "Data centres" }).getByRole("radio", { name: "3" });
+  const place = await three.boundingBox();
+  await three.check();
+  const start = button(page, "Start with 9 nodes");
+  await start.waitFor();
+  assert.deepEqual(await three.boundingBox(), place);
+  await start.click();
+  await expect(quorumMode).toHaveValue("local-quorum");
+  await quorumMode.selectOption("strict");
+  await expect(page.getByRole("combobox", { name: /^W\b/ })).toHaveValue("5");
   await button(page, "What can go wrong?").click();
-  await page.getByText("This cluster is not covered.").waitFor();
+  await expect(page.locator("#tune-nodes")).toHaveValue("9");
+  await expect(page.locator("#tune-data-centres")).toHaveValue("3");
 });
 
 journey("a new cluster explains an invalid combination and keeps the input", async ({ page }) => {

@@ -66,8 +66,8 @@ fn answers(shown: &Shown, dispatch: &Dispatch, last: &Rc<RefCell<Last>>) -> Html
         return html! {
             <>
                 { quorum_controls(dispatch, &shown.in_turn()) }
-                <p>{ "These answers cover sloppy and strict quorums without zones. This cluster is not covered." }</p>
-                <p>{ link(Tool::Laboratory, "Compare settings in the laboratory") }</p>
+                <p>{ "With zones or required primaries, the answers depend on which nodes fail. The laboratory measures this cluster under each failure." }</p>
+                <p>{ link(Tool::Laboratory, "Open this cluster in the laboratory") }</p>
             </>
         };
     };

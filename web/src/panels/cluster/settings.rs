@@ -1,5 +1,6 @@
 //! The group with N, R and W.
 
+use dynamo_analysis::network::has_zones;
 use dynamo_core::quorum::Quorum;
 use dynamo_core::{Key, Versioning};
 use dynamo_lab::risks::Answers;
@@ -31,6 +32,7 @@ pub(crate) struct Settings {
     lacks_handoff: bool,
     /// Whether R + W ≤ N, in a cluster for which that decides whether quorums overlap.
     is_weak: bool,
+    has_zones: bool,
     /// Whether last write wins is on, if it can be switched.
     is_lww: Option<bool>,
 }
@@ -45,6 +47,7 @@ impl Settings {
         Settings {
             quorum,
             is_weak: quorum.r() + quorum.w() <= quorum.n() && is_covered(),
+            has_zones: has_zones(view),
             replicas: Replicas::of(shown, key),
             most,
             mode,
@@ -60,8 +63,11 @@ impl Settings {
             Callback::from(move |action: Action| dispatch.dispatch(action))
         };
         let lww = send.reform(|is_on| Replaying::LastWriteWins(is_on).into());
-        let risks = dispatch.callback::<MouseEvent>(Select::Tool(Some(Tool::Risks)));
-        let risks = if self.is_weak && dispatch.session().offers().shortcuts {
+        let has_shortcuts = dispatch.session().offers().shortcuts;
+        // Only the laboratory has answers for zones. It opens with the current cluster.
+        let tool = if self.has_zones && has_shortcuts { Tool::Laboratory } else { Tool::Risks };
+        let risks = dispatch.callback::<MouseEvent>(Select::Tool(Some(tool)));
+        let risks = if self.is_weak && has_shortcuts {
             tag::button("link is-warning", "Reads can be stale", risks)
         } else {
             tag::button("link", Tool::Risks.name(), risks)
