@@ -18,7 +18,7 @@ fn the_exported_health_chart_paints_each_class_as_the_page_does() {
             compared += 1;
         }
     }
-    assert_eq!(compared, 10);
+    assert_eq!(compared, 11);
 }
 
 #[test]

@@ -1,14 +1,14 @@
-//! What clients experienced in one run, in equal intervals and in total.
+//! What clients experienced in one run, in equal intervals and in total for a period.
 
 pub mod chart;
+pub mod period;
 
-use dynamo_analysis::inspect::cost::TARGET;
 use dynamo_check::audit::health::{Band, ClientOutcome, Health, Response};
 use dynamo_core::Duration;
 use dynamo_explain::phrases::text::instant;
 use dynamo_sim::trace::{EventId, Trace};
-use dynamo_sim::view::requests::Completed;
-use dynamo_sim::{Run, Time, View};
+use dynamo_sim::{Run, Time};
+use period::Span;
 
 use crate::csv;
 use crate::histogram::{Histogram, SampleRun};
@@ -19,7 +19,7 @@ const MOST_INTERVALS: u64 = 60;
 /// Their lengths, in milliseconds.
 const LENGTHS: [u64; 10] = [100, 200, 500, 1_000, 2_000, 5_000, 10_000, 20_000, 30_000, 60_000];
 
-/// The requests that ended in a period, and the replicas at its end.
+/// The requests that ended in a period. An interval of the chart also has the replicas at its end.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Interval {
     /// Its start.
@@ -31,11 +31,15 @@ pub struct Interval {
     /// The reads that could have been stale.
     pub reads: u64,
     /// The latencies of the requests that did not fail.
-    latencies: Histogram,
+    pub latencies: Histogram,
+    /// Their sum, in microseconds.
+    waited: u64,
     /// The slowest of those.
     pub slowest: Option<(Duration, EventId)>,
     /// The first stale read, and the first failed request.
     pub examples: [Option<EventId>; 2],
+    /// The latest request that was ok, stale and failed.
+    pub latest: [Option<EventId>; 3],
     /// The replicas that are stale.
     pub stale_replicas: u32,
     /// The hints that have not been delivered.
@@ -47,40 +51,30 @@ impl Interval {
         let backlog = health.backlog(end);
         let (stale_replicas, hints) = (backlog.stale.values().sum(), backlog.hints);
         let mut it = Interval { start, end, stale_replicas, hints, ..Interval::default() };
-        for &Response { event, latency, outcome, could_be_stale, .. } in responses {
-            it.counts[outcome as usize] += 1;
-            it.reads += u64::from(could_be_stale);
-            if outcome != ClientOutcome::Ok {
-                it.examples[outcome as usize - 1].get_or_insert(event);
-            }
-            if outcome != ClientOutcome::Failed {
-                it.add_latency(latency, event);
-            }
+        for response in responses {
+            it.add(response);
         }
         it
     }
 
-    /// The gets and the puts that have ended in a view, each with the number of them, failed or not,
-    /// that took longer than the paper's target. Stale reads count as ok.
-    pub fn gets_and_puts(view: &View) -> [(Interval, usize); 2] {
-        let mut both = <[(Interval, usize); 2]>::default();
-        for request in view.requests.values().filter_map(|it| Completed::of(it)) {
-            let (it, missed) = &mut both[usize::from(!request.is_get)];
-            *missed += usize::from(request.waited > TARGET);
-            match request.latency() {
-                Some(latency) => {
-                    it.counts[ClientOutcome::Ok as usize] += 1;
-                    it.add_latency(latency, request.event);
-                }
-                None => it.counts[ClientOutcome::Failed as usize] += 1,
-            }
+    fn add(&mut self, response: &Response) {
+        let Response { event, latency, outcome, could_be_stale, .. } = *response;
+        self.counts[outcome as usize] += 1;
+        self.latest[outcome as usize] = Some(event);
+        self.reads += u64::from(could_be_stale);
+        if outcome != ClientOutcome::Ok {
+            self.examples[outcome as usize - 1].get_or_insert(event);
         }
-        both
+        if outcome != ClientOutcome::Failed {
+            self.latencies.count(Some(latency.as_micros()), SampleRun { seed: 0, event: event.0 });
+            self.waited += latency.as_micros();
+            self.slowest = self.slowest.max(Some((latency, event)));
+        }
     }
 
-    fn add_latency(&mut self, latency: Duration, event: EventId) {
-        self.latencies.count(Some(latency.as_micros()), SampleRun { seed: 0, event: event.0 });
-        self.slowest = self.slowest.max(Some((latency, event)));
+    /// The mean latency in microseconds.
+    pub fn mean(&self) -> f64 {
+        self.waited as f64 / self.latencies.total().max(1) as f64
     }
 
     /// The number of requests.
@@ -111,14 +105,22 @@ fn share(part: u64, of: u64) -> String {
 }
 
 /// The health of a run from its start up to some time.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Timeline {
+    /// That time.
+    pub end: Time,
     /// The intervals. A request belongs to the one in which it ended.
     pub intervals: Vec<Interval>,
-    /// The whole period.
+    /// The requests of the counted period. Every figure on the page is read from here.
     pub total: Interval,
-    /// The writes that are lost at its end.
+    /// The gets among them.
+    pub gets: Interval,
+    /// The puts and deletes among them.
+    pub puts: Interval,
+    /// The writes that were lost in that period.
     pub lost_writes: usize,
+    /// The name of that period, if it has one.
+    pub period_name: Option<String>,
     /// The faults and changes.
     pub bands: Vec<Band>,
 }
@@ -139,23 +141,55 @@ impl Timeline {
 
     /// The same from a health that has followed the trace.
     pub fn new(health: &Health, trace: &Trace, until: Time, length: Duration) -> Self {
-        let responses = health.responses(until);
-        let (mut intervals, mut start, mut rest) = (Vec::new(), Time::ZERO, responses);
+        let mut timeline = Timeline::default();
+        timeline.extend(health, until, length);
+        timeline.count(health, trace, &Span::up_to(until));
+        timeline
+    }
+
+    /// Brings the intervals and the bands up to a time of the same run. Complete intervals are kept,
+    /// so this takes no longer as the run grows.
+    pub fn extend(&mut self, health: &Health, until: Time, length: Duration) {
+        self.end = until;
+        // The last interval may be short, and includes the requests that ended with it.
+        self.intervals.pop();
+        self.intervals.retain(|it| it.end < until && it.end == it.start + length);
+        let mut start = self.intervals.last().map_or(Time::ZERO, |it| it.end);
+        let mut rest = responses_between(health, start, until);
         while start < until {
             let end = (start + length).min(until);
             let (own, later) =
                 rest.split_at(rest.partition_point(|it| it.time < end || end == until));
-            intervals.push(Interval::new(health, (start, end), own));
-            (start, rest) = (end, later);
+            self.intervals.push(Interval::new(health, (start, end), own));
+            start = end;
+            rest = later;
         }
-        let mut bands = health.bands().to_vec();
-        bands.retain_mut(|band| {
+        self.bands = health.bands().to_vec();
+        self.bands.retain_mut(|band| {
             band.until.take_if(|end| *end > until);
             band.from <= until
         });
-        let total = Interval::new(health, (Time::ZERO, until), responses);
-        let lost_writes = health.lost_writes(trace, until);
-        Timeline { intervals, total, lost_writes, bands }
+    }
+
+    /// Counts the requests that ended in a period of the same run. If that continues the period
+    /// which was counted before, only the new requests are read.
+    pub fn count(&mut self, health: &Health, trace: &Trace, span: &Span) {
+        let until = span.until.min(self.end);
+        let continues = self.total.start == span.from && self.total.end <= until;
+        for requests in [&mut self.total, &mut self.gets, &mut self.puts] {
+            if !continues {
+                *requests = Interval { start: span.from, ..Interval::default() };
+            }
+            requests.end = until;
+        }
+        let counted = self.total.requests() as usize;
+        for response in responses_between(health, span.from, until).iter().skip(counted) {
+            self.total.add(response);
+            let of_its_kind = if response.is_get { &mut self.gets } else { &mut self.puts };
+            of_its_kind.add(response);
+        }
+        self.lost_writes = health.lost_writes(trace, span.from, until);
+        self.period_name.clone_from(&span.name);
     }
 
     /// The totals in words.
@@ -179,7 +213,7 @@ impl Timeline {
         let row = |it: &Interval| {
             let slowest = it.slowest.map(|(latency, _)| latency.as_micros());
             let is_within = |band: &&Band| {
-                (band.from < it.end || it.end == self.total.end)
+                (band.from < it.end || it.end == self.end)
                     && (band.from >= it.start || band.until.is_none_or(|end| end > it.start))
             };
             let faults: Vec<&str> =
@@ -195,6 +229,12 @@ impl Timeline {
         rows.extend(self.intervals.iter().map(row));
         rows
     }
+}
+
+/// The responses from one time to another, both included.
+fn responses_between(health: &Health, from: Time, until: Time) -> &[Response] {
+    let responses = health.responses(until);
+    &responses[responses.partition_point(|it| it.time < from)..]
 }
 
 /// A band in words, with its times.

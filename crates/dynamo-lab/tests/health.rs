@@ -1,7 +1,9 @@
 //! The numbers of the health chart agree with the transcript and with the laboratory.
 
+use dynamo_check::audit::health::Health;
 use dynamo_core::Duration;
 use dynamo_lab::health::chart::HealthChart;
+use dynamo_lab::health::period::Period;
 use dynamo_lab::health::{Timeline, describe, interval_for};
 use dynamo_lab::measure::{Measure, measure};
 use dynamo_scene::shape::Point;
@@ -120,9 +122,8 @@ fn the_meter_the_chart_and_the_laboratory_leave_failed_requests_out_of_latency()
     let script = "dynamo 1\nsetup nodes=5 seed=7 mode=strict\nat 0s crash n2\nat 0s crash n3\n\
         at 0s crash n4\nat 10ms workload clients=3 rate=100 reads=1 keys=20 length=10s\nuntil 12s\n";
     let (run, end) = (Run::new(script.parse().expect("a script")), Time(12_000_000));
-    let view = run.view_at(dynamo_sim::Moment::end_of(end));
-    let [(meter, _), (puts, _)] = dynamo_lab::health::Interval::gets_and_puts(&view);
-    let chart = Timeline::of(&run, end, Duration::millis(500)).total;
+    let Timeline { gets: meter, puts, total: chart, .. } =
+        Timeline::of(&run, end, Duration::millis(500));
     assert!(meter.counts[2] > 100 && puts.requests() == 0, "{:?}", meter.counts);
     assert_eq!((meter.counts, meter.slowest), (chart.counts, chart.slowest));
     let measured = dynamo_lab::result::CellResult::of_run(run.script());
@@ -198,4 +199,54 @@ fn an_outage_that_goes_on_is_named_from_its_beginning() {
         let items = HealthChart { runs: &runs, end: Time(end), width: 400.0, lane: 40.0 }.items();
         assert!(items.iter().any(|item| item.shape.text() == Some(label)), "{label}");
     }
+}
+
+fn span(faults: &str, period: Period, now: u64) -> String {
+    let bands = timeline(&play(&format!("{faults}until 9s\n"))).bands;
+    let span = period.span(&bands, Time(now * 1_000_000), Time(9_000_000));
+    format!("{}: {} to {}", span.name.expect("a name"), span.from, span.until)
+}
+
+#[test]
+fn overlapping_faults_count_from_the_first_and_are_named_together() {
+    let faults = "at 1s slow n1 5\nat 2s slow n1 1\nat 3s crash n2\nat 4s crash n3\n\
+                  at 5s restart n2\nat 6s cut n1 from n4\nat 7s set r=1\n";
+    assert_eq!(span(faults, Period::Latest, 0), "since the start: 0s to 0s");
+    assert_eq!(span(faults, Period::Latest, 2), "since the slowdown of n1: 1s to 2s");
+    assert_eq!(
+        span(faults, Period::Latest, 8),
+        "since the crash of n2 and n3 and the partition: 3s to 8s"
+    );
+    assert_eq!(span(faults, Period::Fault(1), 8), "during the crash of n2: 3s to 5s");
+}
+
+#[test]
+fn a_wipe_has_a_start_but_no_duration() {
+    let faults = "at 1s wipe n2\nat 2s restart n2\n";
+    assert_eq!(span(faults, Period::Latest, 5), "since the wipe of n2: 1s to 5s");
+    assert_eq!(span(faults, Period::Fault(0), 5), "since the wipe of n2: 1s to 9s");
+}
+
+#[test]
+fn the_chart_marks_the_period_and_its_legend_counts_it() {
+    let run = run(&format!("dynamo 1\nsetup nodes=5 seed=7 mode=strict\n{OUTAGE}"));
+    let mut health = Health::new(&run.script().setup);
+    health.follow(run.trace(), run.trace().len());
+    let mut counted = timeline(&run);
+    let whole = counted.total.clone();
+    let partition = Period::Fault(1).span(&counted.bands, counted.end, counted.end);
+    counted.count(&health, run.trace(), &partition);
+    let Timeline { total, gets, puts, .. } = &counted;
+    assert!(total.requests() * 4 < whole.requests() && total.counts[2] * 2 > whole.counts[2]);
+    assert_eq!(gets.counts[2] + puts.counts[2], total.counts[2]);
+
+    let legend = format!("failed ({})", total.failed_share());
+    let runs = [(String::new(), counted)];
+    let chart = HealthChart { runs: &runs, end: Time(60_000_000), width: 600.0, lane: 40.0 };
+    let items = chart.items();
+    let has_text = |text: &str| items.iter().any(|item| item.shape.text() == Some(text));
+    assert!(has_text(&legend) && has_text("during the partition"));
+    let pressed = |x, y| chart.fault_at(Point::new(x, y)).map(|band| band.label.as_str());
+    assert_eq!([pressed(125.0, 7.0), pressed(125.0, 22.0)], [Some("n2 down"), Some("partition")]);
+    assert_eq!([pressed(125.0, 70.0), pressed(500.0, 7.0)], [None, None]);
 }

@@ -5,6 +5,7 @@ pub mod options;
 pub mod practice_link;
 pub mod repair;
 
+use dynamo_lab::health::period::Period;
 use dynamo_sim::english;
 use dynamo_sim::history::link::MAX_CHARACTERS;
 use dynamo_sim::script::nearest;
@@ -83,15 +84,19 @@ pub fn looking_up(route: Route, new_seed: fn() -> u32) -> Option<Action> {
 /// The address of the open lesson at its step, or of the shown run: the part after the `#`.
 pub fn fragment(session: &Session) -> Result<String, String> {
     // In a lesson, an explanation or a replay would answer its questions.
-    fragment_with(session, session.document.shared_lesson().is_none())
+    fragment_with(session, session.document.shared_lesson().is_none(), session.usual_period())
 }
 
 /// The same for an embed, which opens neither an explanation nor a replay.
 pub fn embedded_fragment(session: &Session) -> Result<String, String> {
-    fragment_with(session, false)
+    fragment_with(session, false, Period::WholeRun)
 }
 
-fn fragment_with(session: &Session, has_layers: bool) -> Result<String, String> {
+fn fragment_with(
+    session: &Session,
+    has_layers: bool,
+    implied_period: Period,
+) -> Result<String, String> {
     let (document, lesson) = (&session.document, session.document.shared_lesson());
     // Without the seed, the link cannot be used to look up the answers.
     if let Some(practice) = lesson.and_then(|it| it.practice.as_ref()) {
@@ -105,6 +110,7 @@ fn fragment_with(session: &Session, has_layers: bool) -> Result<String, String> 
     let (mode, view) =
         implied.map_or_else(|| (session.default_mode(), None), |it| (it.mode, it.tab));
     let mut screen = Screen::of_link(session, mode, view);
+    screen.name_period(session, implied_period);
     if !has_layers {
         screen.layers = Layers::default();
     }

@@ -14,6 +14,7 @@ use dynamo_analysis::overview::Mode;
 use dynamo_analysis::pick::Pick;
 use dynamo_core::{Key, NodeId};
 use dynamo_explain::steps::RunStep;
+use dynamo_lab::health::period::Period;
 use dynamo_lessons::Tab;
 use dynamo_merge::Draft;
 use dynamo_sim::Moment;
@@ -70,6 +71,8 @@ pub struct Selection {
     pub merging: Option<Merging>,
     /// What was typed into the form for traffic, which is not rendered beside other views.
     pub traffic: Option<Vec<String>>,
+    /// The period whose requests are counted, if the user or a link has chosen one.
+    pub period: Option<Period>,
     /// The last choices in the merge table.
     pub(super) draft: Rc<Draft>,
     pub(super) before_why: BeforeWhy,

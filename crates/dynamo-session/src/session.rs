@@ -23,6 +23,7 @@ mod merge;
 mod modes;
 mod offers;
 mod open;
+mod period;
 mod pictured;
 mod plans;
 mod playback;
@@ -131,6 +132,8 @@ struct User {
     has_had_advice: bool,
     /// Whether nothing leads to another branch, so that a new one is not worth a notice.
     hides_branches: bool,
+    /// Whether free play, too, counts the requests of the whole run by default.
+    counts_whole_runs: bool,
     /// Whether a learning platform has opened the page as a preview.
     is_previewing: bool,
     /// How many runs have been opened, and how many notices shown.

@@ -31,6 +31,7 @@ mod outdated;
 mod own_values;
 mod pair;
 mod panels;
+mod period;
 mod picture;
 mod predictions;
 mod presses;

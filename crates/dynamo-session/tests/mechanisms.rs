@@ -231,7 +231,7 @@ fn the_headline_example_trades_stale_reads_for_failed_requests() {
     let (document, end) = (&page.document, page.document.run.horizon());
     let strict = &document.comparison.as_ref().expect("a second run").run;
     let ([_, stale, failed], [_, strict_stale, strict_failed]) =
-        (counts(&document.run, end), counts(strict, end));
+        (counts(None, &document.run, end), counts(None, strict, end));
     assert!(stale > 50 && failed < 5, "{stale} {failed}");
     assert!(strict_stale == 0 && strict_failed > 100, "{strict_stale} {strict_failed}");
     let link = Session::default().reduce(Navigate::OpenLink(Box::new(page.link())));

@@ -19,6 +19,7 @@ const PHONE = { viewport: { width: 360, height: 740 }, hasTouch: true, isMobile:
 
 const totals = (page) => page.getByRole("region", { name: "Totals" });
 const chart = (page) => page.getByRole("region", { name: "Health" }).getByRole("img");
+const period = (page) => totals(page).getByRole("combobox", { name: "Period" });
 const cells = (page, name) => totals(page).getByRole("row", { name: new RegExp(`^${name}`) }).getByRole("cell").allTextContents();
 const cards = async (page) => (await page.locator(".stage .detail").allTextContents()).join(" | ");
 
@@ -32,11 +33,11 @@ async function passes(page, seconds) {
   await page.waitForFunction((until) => dynamo.moment().micros > until, micros + seconds * 1e6);
 }
 
-// Clicks the first lane of the chart above a time on the slider.
-async function select(page, micros) {
+// Clicks the chart above a time on the slider: its first lane, unless a distance from its top is given.
+async function select(page, micros, y = 55) {
   const slider = page.locator(".timebar .range");
   const [axis, area, end] = [await slider.boundingBox(), await chart(page).boundingBox(), await slider.getAttribute("max")];
-  await page.mouse.click(axis.x + 10 + (axis.width - 20) * micros / end, area.y + 55);
+  await page.mouse.click(axis.x + 10 + (axis.width - 20) * micros / end, area.y + y);
 }
 
 journey("traffic keeps playing through a crash, and shows all keys until one is picked", { frame: 0, hash: "#free" }, async ({ page }) => {
@@ -72,6 +73,7 @@ journey("a frame under traffic restyles only a small part of the page", { hash: 
 
 journey("the same run with a strict quorum shows what each mode costs", { hash: "#free" }, async ({ page }) => {
   await open(page, OUTAGE);
+  await period(page).selectOption("In the whole run");
   await totals(page).getByRole("combobox", { name: "Same run with…" }).selectOption("strict quorum");
   await totals(page).getByRole("columnheader", { name: "strict quorum" }).waitFor();
   assert.match((await cells(page, "Stale reads")).join(), /^[78](\.\d)?\s?% \(\d+ of \d+\),none$/);
@@ -98,8 +100,20 @@ for (const [screen, options] of [["a wide screen", {}], ["a phone", PHONE]]) {
   });
 }
 
+journey("a fault's band counts its duration, and then the whole run", { hash: "#free" }, async ({ page }) => {
+  await open(page, OUTAGE);
+  await seek(page, 12e6);
+  await chart(page).getByText("since the crash of n2 and the partition").waitFor();
+  await select(page, 12e6, 22);
+  await expect(period(page)).toHaveValue("fault-2");
+  await totals(page).getByText("What clients saw, from 10 s to 15 s").waitFor();
+  await select(page, 12e6, 22);
+  await chart(page).getByText("in the whole run").waitFor();
+});
+
 journey("the chart exports as SVG and as CSV with the same totals", { hash: "#free" }, async ({ page }) => {
   await open(page, OUTAGE);
+  await period(page).selectOption("In the whole run");
   assert.deepEqual((await totals(page).getByRole("rowheader").allTextContents()).slice(0, 3), ["Failed requests", "Stale reads", "Lost writes"]);
   assert.equal(await button(page, "Save CSV").count(), 0);
   await button(page, "More about the chart").click();

@@ -32,7 +32,7 @@ const TABS = {
     await continuesChapter(page, /c2\.1 get basket/);
   },
   "fc42db3/browser/chapter.json": (page) => continuesChapter(page, /wipe n3\nat /),
-  "fc42db3/browser/comparison.json": (page) => expect(page.locator(".totals select")).toHaveValue(/R = 1.*W = 1/),
+  "fc42db3/browser/comparison.json": (page) => expect(page.getByLabel("Same run with…")).toHaveValue(/R = 1.*W = 1/),
   "2c5835c/browser/lesson.json": async (page, session) => {
     await expect(field(page, "Title")).toHaveValue("Week 7: when is a read stale?");
     await button(page, "Edit as Markdown").click();
@@ -52,7 +52,7 @@ const TABS = {
   "a14a735/browser/withdrawn-reminders.json": (page) => hasReminders(page, 0),
   "73df82c/browser/reminders.json": (page) => hasReminders(page, json("73df82c/browser/reminders.json").unchecked.length),
   "73df82c/browser/withdrawn-reminders.json": (page) => hasReminders(page, 0),
-  "73df82c/browser/comparison.json": (page) => expect(page.locator(".totals select")).toHaveValue(/R = 1.*W = 3/),
+  "73df82c/browser/comparison.json": (page) => expect(page.getByLabel("Same run with…")).toHaveValue(/R = 1.*W = 3/),
   "83d39627/browser/adopted-replay.json": async (page) => {
     await hasFile(page, sample("83d39627/saved/adopted-replay.txt"));
     await expect(page.getByRole("switch", { name: "Sloppy quorum" })).not.toBeChecked();

@@ -60,9 +60,8 @@ journey("under failing traffic, the view has the whole column and its percentile
   await openAt(page, "setup nodes=5 w=3 mode=strict\nat 0s crash n3\nat 0s workload rate=50 length=4s\nuntil 5s", 0);
   await seek(page, 3_000_000);
   await hasFullHeight(page, page.locator(".views"));
-  await expect(page.getByRole("img", { name: /^Histogram/ })).toBeInViewport({ ratio: 1 });
-  await button(page, "Gets and puts separately").click();
-  await page.getByRole("row", { name: /^Failed \d+ [1-9]/ }).waitFor();
+  await expect(page.getByRole("table", { name: "Latency" })).toBeInViewport({ ratio: 1 });
+  await page.getByRole("row", { name: /^Writes .* slowest [\d.]+\s?%$/ }).waitFor();
   assert.ok(await page.locator("#view").evaluate((it) => it.scrollWidth <= it.clientWidth));
   await page.getByRole("button", { name: /requests\/s/ }).click();
   await expect(page.getByLabel("Operations per second")).toBeInViewport();

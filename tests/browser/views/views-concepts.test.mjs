@@ -25,7 +25,7 @@ journey("a lesson's step chooses the mode, and a released hashing chart compares
 });
 
 journey("Traffic has the latency of a workload", FREE, async ({ page }) => {
-  await openAt(page, "at 0s workload rate=50 length=1s\nuntil 2s", 0);
+  await openAt(page, "at 0s workload rate=50 length=1s\nuntil 2s", 2_000_000);
   await panel(page).getByRole("img", { name: /^Histogram of the latency\. median [\d.]+ ms$/ }).waitFor();
   await clean(page, "Traffic", { part: ".views" });
 });

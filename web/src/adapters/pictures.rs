@@ -9,7 +9,7 @@ use dynamo_scene::layout::WIDTH;
 use dynamo_scene::svg;
 use dynamo_scene::svg::Picture;
 use dynamo_session::session::{Action, Session};
-use dynamo_session::shown::health::counts;
+use dynamo_session::shown::health::{Report, counts};
 use dynamo_session::shown::ring_data::{Magnifier, RingData};
 use dynamo_session::shown::{cover, export};
 use dynamo_sim::shiviz::shiviz;
@@ -135,9 +135,11 @@ fn pair(session: &Session) -> Option<String> {
     const HEAD: f64 = 60.0;
     let (document, now) = (&session.document, session.playhead());
     let runs = [&document.run, &document.comparison.as_ref()?.run];
+    let is_staged = document.activity.staging().is_some();
+    let report = if is_staged { None } else { Report::of(session, None) };
     let mut sides = String::new();
     for ((run, name), x) in runs.into_iter().zip(document.variant_names()?).zip([0.0, WIDTH]) {
-        let [_, stale, failed] = counts(run, now.time);
+        let [_, stale, failed] = counts(report.as_deref(), run, now.time);
         let ring = svg::document(&RingData::at(run, now, &session.selection).exported(), &name, "");
         // The value of a setting can come from a link.
         let name = svg::escaped(&name);

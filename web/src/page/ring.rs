@@ -111,7 +111,7 @@ fn use_entrance(session: &Session, shown: &Shown, is_still: bool) -> Html {
         at_rest: (is_still || !session.player.is_playing()).then(|| shown.clone()),
         mode: shown.mode,
         steps_over: shown.run.index().steps.over(session.playhead()),
-        counted_until: shown.report.as_ref().map(|report| report.until()),
+        counted_until: shown.report.as_ref().map(|report| report.shown_timeline().total.end),
         is_exercise: session.document.followed_lesson().is_some_and(Study::is_at_exercise),
     };
     let entrance = use_memo(summarized, |summarized| {

@@ -1,5 +1,8 @@
 //! The totals of a workload, the choice of a second run, and the health chart as a table or a file.
 
+mod latency;
+mod period;
+
 use std::rc::Rc;
 
 use dynamo_check::audit::Unseen;
@@ -17,14 +20,10 @@ use dynamo_sim::{Time, TraceEvent};
 use crate::adapters::files;
 use crate::kit::prelude::*;
 use crate::kit::tag;
-use crate::kit::text::length;
 use crate::panels::same_run::SameRun;
 use crate::platform::theme;
 use crate::state::store::{Dispatch, use_dispatch};
 use crate::state::surface::Surface;
-
-/// The percentiles of the tail, the highest first.
-const TAILS: [(u64, &str); 3] = [(999, "p99.9"), (990, "p99"), (900, "p90")];
 
 /// How many of the latest responses explain the siblings.
 const LATEST: usize = 100;
@@ -34,14 +33,11 @@ const LATEST: usize = 100;
 pub(crate) struct TotalsProps {
     /// The health of the runs.
     pub report: Rc<Report>,
-    /// False beside a histogram, which shows the latency of a single run.
-    #[prop_or(true)]
-    pub has_latency: bool,
 }
 
-/// What clients have experienced so far.
+/// What clients have experienced in the counted period.
 #[component]
-pub(crate) fn Totals(TotalsProps { report, has_latency }: &TotalsProps) -> Html {
+pub(crate) fn Totals(TotalsProps { report }: &TotalsProps) -> Html {
     let dispatch = use_dispatch();
     let is_open = use_state_eq(|| false);
     let save = |name: &'static str, ending: &'static str, text: fn(&Report, &str) -> String| {
@@ -59,14 +55,20 @@ pub(crate) fn Totals(TotalsProps { report, has_latency }: &TotalsProps) -> Html 
     };
     let session = dispatch.session();
     let is_free = session.offers().spoilers && !report.is_added;
-    let siblings = is_free.then(|| why_siblings(session.pictured_run(), report.until())).flatten();
+    let has_menu = Surface::of(&session).chooses_period(&session) && !report.is_added;
+    let counted_until = report.shown_timeline().total.end;
+    let siblings = is_free.then(|| why_siblings(session.pictured_run(), counted_until)).flatten();
     let toggle = {
         let is_open = is_open.clone();
         Callback::from(move |_: MouseEvent| is_open.set(!*is_open))
     };
     html! {
         <section class="totals" aria-label="Totals">
-            { totals(report, *has_latency || report.runs.len() > 1, &dispatch) }
+            <div class="totals-figures">
+                if has_menu { <period::PeriodMenu report={report.clone()} /> }
+                { totals(report, has_menu, &dispatch) }
+                { latency::tables(&report.runs) }
+            </div>
             if report.is_added {
                 { tag::hint(ADDED) }
             } else if Surface::of(&session).other_runs {
@@ -78,6 +80,8 @@ pub(crate) fn Totals(TotalsProps { report, has_latency }: &TotalsProps) -> Html 
                 if *is_open {
                     if !report.is_added { { tag::hint("Select a spike in the chart to open one of \
                         its requests with \"Why?\".") } }
+                    if has_menu { { tag::hint("Select the name of a fault to count only its \
+                        duration, and again to count the whole run.") } }
                     { tag::hint("Stale reads are counted among the successful gets of keys that had been written.") }
                     <div class="actions">
                         { save("Save SVG", "svg", |report, title| chart::svg(&report.runs, title, &theme::colour)) }
@@ -140,7 +144,7 @@ fn as_csv(report: &Report) -> String {
     csv::document(&all)
 }
 
-fn totals(report: &Report, has_latency: bool, dispatch: &Dispatch) -> Html {
+fn totals(report: &Report, has_menu: bool, dispatch: &Dispatch) -> Html {
     let row = |name: &str, cell: &dyn Fn(&Timeline) -> (Html, Option<&'static str>)| {
         let cells = report.runs.iter().map(|(_, run)| cell(run));
         html! {
@@ -150,16 +154,9 @@ fn totals(report: &Report, has_latency: bool, dispatch: &Dispatch) -> Html {
             </tr>
         }
     };
-    let latency = |run: &Timeline, thousandths| {
-        let micros = run.total.percentile(thousandths);
-        (micros.map_or("too few".into(), |it| time(it as f64).into()), None)
-    };
-    let has_samples =
-        |it: &(u64, &str)| report.runs.iter().all(|(_, run)| run.total.percentile(it.0).is_some());
-    let (tail, tail_name) = TAILS.into_iter().find(has_samples).unwrap_or(TAILS[2]);
     html! {
         <table class={classes!("totals-table", if report.runs.len() > 1 { "table" } else { "is-single" })}>
-            <caption>{ format!("What clients saw, from 0 to {}", if report.until() == Time::ZERO { "0 s".into() } else { length(report.until().since(Time::ZERO)) }) }</caption>
+            <caption>{ period::caption(report, has_menu) }</caption>
             if report.runs.len() > 1 {
                 <thead><tr><td />{ for report.runs.iter().map(|(name, _)| html! { <th scope="col">{ name }</th> }) }</tr></thead>
             }
@@ -171,10 +168,6 @@ fn totals(report: &Report, has_latency: bool, dispatch: &Dispatch) -> Html {
                     count => (count.to_string().into(), Some("is-failed")),
                 }) }
                 { row("Requests", &|run| (run.total.requests().to_string().into(), None)) }
-                if has_latency {
-                    { row("Median latency", &|run| latency(run, 500)) }
-                    { row(&format!("{tail_name} latency"), &|run| latency(run, tail)) }
-                }
             </tbody>
         </table>
     }
@@ -196,7 +189,7 @@ fn setbacks(report: &Report, outcome: ClientOutcome, dispatch: &Dispatch) -> Htm
             _ => (run.total.stale_share(), run.total.reads),
         };
         let text = html! { <><span>{ share }</span>{ " " }<small>{ format!("({count} of {of})") }</small></> };
-        let Some(why) = report.why_latest(index, outcome, report.until()) else {
+        let Some(why) = report.why_latest(index, outcome) else {
             return html! { <td {class}>{ text }</td> };
         };
         let onclick = dispatch.callback::<MouseEvent>(why);

@@ -43,9 +43,7 @@ pub(crate) fn Rings(props: &RingsProps) -> Html {
     let session = dispatch.session();
     let is_variant = beside.is_variant;
     let is_animated = !use_media(REDUCED_MOTION) && is_variant && session.player.is_playing();
-    // During playback the totals advance in steps, and these counts have to agree with them.
     let now = shown.view.moment.time;
-    let counted_until = shown.report.as_ref().map_or(now, |report| report.until().min(now));
     let side = |(index, side): (usize, Side)| {
         let Side { name, view, is_shown } = side;
         let name = session.document.variant_names().map_or(name, |names| names[index].clone());
@@ -84,13 +82,13 @@ pub(crate) fn Rings(props: &RingsProps) -> Html {
             ..RingData::new(run, view, events, &session.selection)
         };
         let why = |outcome| {
-            let action = shown.report.as_ref()?.why_latest(index, outcome, counted_until)?;
+            let action = shown.report.as_ref()?.why_latest(index, outcome)?;
             Some(dispatch.callback::<MouseEvent>(action))
         };
         html! {
             <div key={index} class={classes!("twin-side", is_shown.then_some("is-shown"))}>
                 if is_variant {
-                    { score(&name, counts(run, counted_until), &why) }
+                    { score(&name, counts(shown.report.as_deref(), run, now), &why) }
                 } else {
                     <button type="button" class="twin-name" aria-pressed={is_shown.to_string()} title={name.clone()} {onclick}>
                         { name.clone() }
@@ -110,11 +108,11 @@ pub(crate) fn Rings(props: &RingsProps) -> Html {
     }
 }
 
-/// The name of a run, and what has gone wrong for its clients so far. `why` explains the latest
+/// The name of a run, and what has gone wrong for its clients in the counted period. `why` explains the latest
 /// request with an outcome.
 fn score(
     name: &str,
-    counts: [usize; 3],
+    counts: [u64; 3],
     why: &dyn Fn(ClientOutcome) -> Option<Callback<MouseEvent>>,
 ) -> Html {
     let [ok, stale, failed] = counts;

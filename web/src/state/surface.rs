@@ -178,6 +178,11 @@ impl Surface {
         }
     }
 
+    /// Whether the user can choose the period that the figures of traffic count.
+    pub(crate) fn chooses_period(self, session: &Session) -> bool {
+        self.commands && session.offers().controls
+    }
+
     /// Whether it is an embed with nothing but its picture.
     pub(crate) fn is_figure(self) -> bool {
         self.is_embed && !self.commands && !self.time_bar

@@ -12,6 +12,7 @@ use crate::kit::hooks::{WIDE, find, use_media, use_size};
 use crate::kit::prelude::*;
 use crate::kit::shapes::element;
 use crate::state::store::use_dispatch;
+use crate::state::surface::Surface;
 
 /// Half the width of the slider's thumb, by which its axis is inset.
 const THUMB: f64 = 10.0;
@@ -87,9 +88,13 @@ fn Plot(props: &PlotProps) -> Html {
             };
             let (x, y) = (f64::from(event.client_x()), f64::from(event.client_y()));
             let chart = HealthChart { runs: &report.runs, end: report.end, width, lane };
-            if let Some((run, id)) =
-                chart.select(Point::new(x - area.left() - left, y - area.top()))
-            {
+            let at = Point::new(x - area.left() - left, y - area.top());
+            let session = dispatch.session();
+            let can_choose = Surface::of(&session).chooses_period(&session);
+            let fault = chart.fault_at(at).filter(|_| can_choose);
+            if let Some(choice) = fault.and_then(|band| report.press_band(band)) {
+                dispatch.dispatch(choice);
+            } else if let Some((run, id)) = chart.select(at) {
                 dispatch.dispatch(report.why(run, id));
             }
         })

@@ -40,9 +40,9 @@ pub(crate) fn Latency(LatencyProps { report, is_brief }: &LatencyProps) -> Html 
 
 fn histogram(report: &Report, width: f64, is_brief: bool) -> Html {
     let floor = TOP + (width * 0.3).clamp(100.0, 240.0).round();
-    let (total, latencies) = report.latencies();
-    let Some(&slowest) = latencies.iter().max() else {
-        return nothing("No request has succeeded yet.");
+    let total = &report.shown_timeline().total;
+    let Some(slowest) = total.slowest.map(|(latency, _)| latency.as_micros()) else {
+        return nothing("No request has succeeded in this period.");
     };
     let mut x = Scale::linear(slowest.max(1_000) as f64, &time);
     // A narrow view has room for every other label only.
@@ -50,8 +50,9 @@ fn histogram(report: &Report, width: f64, is_brief: bool) -> Html {
         x.ticks.iter_mut().skip(1).step_by(2).for_each(|tick| tick.1.clear());
     }
     let mut bins = [0u32; BINS];
-    for latency in &latencies {
-        bins[((x.part(*latency as f64) * BINS as f64) as usize).min(BINS - 1)] += 1;
+    for (point, count) in total.latencies.points() {
+        let latency = point.value.unwrap_or(slowest).min(slowest);
+        bins[((x.part(latency as f64) * BINS as f64) as usize).min(BINS - 1)] += count as u32;
     }
     // A logarithmic axis that starts below 1, so that a single slow request has a bar.
     let most = bins.into_iter().max().unwrap_or(1);
@@ -89,15 +90,14 @@ fn histogram(report: &Report, width: f64, is_brief: bool) -> Html {
         write(&mut items, "histogram-label", (to.x + shift, top), &text, anchor);
         label.push(text);
     }
-    let mean = latencies.iter().sum::<u64>() as f64 / latencies.len() as f64;
     html! {
         <>
-            <h2>{ "Latency of " }{ english::counted_or_no(latencies.len(), "request") }</h2>
+            <h2>{ "Latency of " }{ english::counted_or_no(total.latencies.total(), "request") }</h2>
             <svg class="histogram" width="100%" height={number(floor + ROW + 2.0)} role="img"
                 aria-label={format!("Histogram of the latency. {}", label.join(", "))}>
                 { for items.iter().map(element) }
             </svg>
-            <p id={ID}>{ format!("Mean {}, slowest {}.", time(mean), time(slowest as f64)) }</p>
+            <p id={ID}>{ format!("Mean {}, slowest {}.", time(total.mean()), time(slowest as f64)) }</p>
             if !is_brief {
                 <p class="hint">
                     { "Bars count requests, on a logarithmic scale." }

@@ -8,10 +8,10 @@ use dynamo_sim::trace::{EventId, Record, Trace};
 use dynamo_sim::view::requests::{Completed, Requests};
 use dynamo_sim::{Moment, Setup, Time, TraceEvent};
 
-use super::{Anomaly, Audit};
+use super::{Anomaly, Audit, Flag};
 use crate::memberships::Memberships;
 use bands::Bands;
-pub use bands::{Band, BandKind};
+pub use bands::{Band, BandKind, FaultName};
 
 /// The interval at which replicas and hints are counted.
 pub const SAMPLE_EVERY: Duration = Duration::millis(100);
@@ -36,6 +36,8 @@ pub struct Response {
     pub event: EventId,
     /// The client.
     pub client: ClientId,
+    /// Whether it is a read. A delete is a put.
+    pub is_get: bool,
     /// How long it had waited.
     pub latency: Duration,
     /// What it got.
@@ -116,11 +118,19 @@ impl Health {
         self.bands.all()
     }
 
-    /// The number of writes that are lost at a time, or are only on former members.
-    pub fn lost_writes(&self, trace: &Trace, time: Time) -> usize {
-        let (records, flags) = (trace.count_until(Moment::end_of(time)), self.audit.flags().iter());
-        let lost = flags.filter(|it| it.anomaly == Anomaly::LostWrite && it.applies_after(records));
-        lost.count() + self.backlog(time).stranded
+    /// The number of writes that were lost in a period and still are at its end, or that it left
+    /// only on former members.
+    pub fn lost_writes(&self, trace: &Trace, from: Time, until: Time) -> usize {
+        let records = trace.count_until(Moment::end_of(until));
+        let flags = self.audit.flags();
+        let flags = &flags[flags.partition_point(|it| it.time < from)..];
+        let is_lost = |it: &&Flag| it.anomaly == Anomaly::LostWrite && it.applies_after(records);
+        let stranded_before = match from.as_micros().checked_sub(1) {
+            Some(before) => self.backlog(Time(before)).stranded,
+            None => 0,
+        };
+        let stranded = self.backlog(until).stranded.saturating_sub(stranded_before);
+        flags.iter().filter(is_lost).count() + stranded
     }
 
     fn see(&mut self, id: EventId, record: &Record) {
@@ -161,7 +171,15 @@ impl Health {
         };
         let could_be_stale = is_written && is_get && outcome != ClientOutcome::Failed;
         let client = request.client;
-        self.responses.push(Response { time, event, client, latency, outcome, could_be_stale });
+        self.responses.push(Response {
+            time,
+            event,
+            client,
+            is_get,
+            latency,
+            outcome,
+            could_be_stale,
+        });
     }
 
     fn sample(&self) -> Backlog {

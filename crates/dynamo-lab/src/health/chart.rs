@@ -1,16 +1,17 @@
 //! The health chart: fault bands above lanes for requests, latency and convergence.
 
-use dynamo_check::audit::health::{Band, BandKind};
+mod bands;
+
 use dynamo_explain::phrases::text::instant;
 use dynamo_scene::chart::axes::{Axes, add, rectangle, write};
 use dynamo_scene::chart::{Scale, export};
 use dynamo_scene::shape::{Anchor, Item, Point, Shape, number, place};
-use dynamo_scene::stage::{fitted, text_width};
+use dynamo_scene::stage::text_width;
 use dynamo_scene::svg::escaped;
 use dynamo_sim::Time;
 use dynamo_sim::trace::EventId;
 
-use super::{Interval, Timeline, describe};
+use super::{Interval, Timeline};
 use crate::picture::time;
 
 const FONT: f64 = 12.0;
@@ -30,7 +31,7 @@ const BAND_ROWS: usize = 2;
 const LEAST_BAR: f64 = 2.0;
 /// Below this width, both shares fit beside a title only in their short form.
 const NARROW: f64 = 400.0;
-/// How far from a stale or failed request a press still selects it.
+/// How far from a fault, or from a stale or failed request, a press still selects it.
 const REACH: f64 = 12.0;
 
 /// A chart of one run, or of two that are compared.
@@ -43,13 +44,6 @@ pub struct HealthChart<'a> {
     pub width: f64,
     /// The height of a lane without its legend.
     pub lane: f64,
-}
-
-/// How far to the right a row of bands is filled.
-#[derive(Clone, Copy)]
-struct BandRow {
-    band_end: f64,
-    label_end: f64,
 }
 
 /// The class, the name and the values of a curve.
@@ -67,11 +61,6 @@ const BACKLOG: [Curve; 2] = [
 /// Requests per second. The last interval may be short, and would then exaggerate.
 fn rate(count: u64, timeline: &Timeline) -> f64 {
     count as f64 * 1e6 / timeline.intervals[0].end.as_micros() as f64
-}
-
-/// The width of a band's label, with its margins.
-fn label_width(text: &str) -> f64 {
-    text_width(text, MEASURE) + 6.0
 }
 
 /// A scale from zero to a round number. A lane has room for one label only.
@@ -136,64 +125,10 @@ impl HealthChart<'_> {
         let lane = self.runs.len();
         self.paint_curves(lane, "Latency", LATENCY, time, &mut items);
         self.paint_curves(lane + 1, "Convergence", BACKLOG, number, &mut items);
-        self.axes(lane + 1, &self.time_scale(), &requests).paint_x(self.width, &mut items);
+        let mut axis = self.time_scale();
+        self.paint_period(&mut axis, &mut items);
+        self.axes(lane + 1, &axis, &requests).paint_x(self.width, &mut items);
         items
-    }
-
-    fn paint_bands(&self, items: &mut Vec<Item>) {
-        let (Some((_, run)), floor) = (self.runs.first(), self.height() - AXIS) else { return };
-        let mut rows = [BandRow { band_end: f64::MIN, label_end: f64::MIN }; BAND_ROWS];
-        let mut labels = Vec::new();
-        for band in &run.bands {
-            let Band { kind, from, until, .. } = band;
-            let (left, right) = (self.x(*from), self.x(until.unwrap_or(run.total.end)));
-            let (start, text) = self.band_label(band, right, &rows);
-            let free = rows.iter().position(|row| row.band_end.max(row.label_end) <= start);
-            let row = free.or_else(|| rows.iter().rposition(|row| row.label_end <= start));
-            let top = row.unwrap_or(BAND_ROWS) as f64 * ROW;
-            let class = match kind {
-                BandKind::Node => "health-band node",
-                BandKind::Network => "health-band network",
-                BandKind::Membership | BandKind::Instant => "health-band change",
-            };
-            let width = (right - left).max(LEAST_BAR);
-            add(items, class, Shape::Path { d: rectangle(left, top, width, floor - top) });
-            items.last_mut().into_iter().for_each(|it| it.title = Some(describe(band)));
-            if let Some(row) = row {
-                let d = rectangle(left, top, width, ROW - 1.0);
-                add(items, &format!("{class} strip"), Shape::Path { d });
-                let band_end = right.max(rows[row].band_end);
-                rows[row] = BandRow { band_end, label_end: start + label_width(&text) };
-                labels.push((start + 3.0, top + ROW / 2.0, text));
-            }
-        }
-        for (x, y, text) in labels {
-            write(items, "health-title", (x, y), &text, Anchor::Start);
-        }
-    }
-
-    /// Where the label of a band starts, and its text. `right` is where the band ends.
-    fn band_label(&self, band: &Band, right: f64, rows: &[BandRow]) -> (f64, String) {
-        let left = self.x(band.from);
-        // In the row of a band that goes on, a plain label would seem to end that band.
-        let plus = if rows.iter().all(|row| row.band_end > left) { "+ " } else { "" };
-        let text = fitted(&format!("{plus}{}", band.label), MEASURE, 150.0);
-        let start = left.min(self.width - label_width(&text));
-        let free_from = rows.iter().map(|row| row.label_end).fold(f64::MAX, f64::min);
-        let has_ended_before = band.until.is_some() && right <= free_from;
-        if start >= free_from || has_ended_before {
-            return (start, text);
-        }
-        // Other labels push this one to the right of its time, so it states that time if it can.
-        let with_time = format!("{text} at {}", instant(band.from));
-        let fits = |text: &str| free_from + label_width(text) <= self.width;
-        if fits(&with_time) {
-            (free_from, with_time)
-        } else if fits(&text) {
-            (free_from, text)
-        } else {
-            (start, text)
-        }
     }
 
     /// Draws the title, the legend and the scale of a lane. Returns its floor.
@@ -312,7 +247,7 @@ impl HealthChart<'_> {
 
 /// The chart as a standalone file. `theme` gives the value of a colour of `tokens.css`.
 pub fn svg(runs: &[(String, Timeline)], title: &str, theme: &dyn Fn(&str) -> String) -> String {
-    let end = runs.first().map_or(Time::ZERO, |(_, run)| run.total.end).max(Time(1));
+    let end = runs.first().map_or(Time::ZERO, |(_, run)| run.end).max(Time(1));
     let chart = HealthChart { runs, end, width: export::WIDTH, lane: 80.0 };
     let paint = |name: &str| escaped(&theme(name));
     let look = |item: &Item| {
@@ -329,7 +264,7 @@ pub fn attributes(classes: &str, paint: &dyn Fn(&str) -> String) -> Vec<(&'stati
         "ok" => "--good",
         "stale" | "replicas" => "--stale",
         "failed" => "--bad",
-        "hints" | "change" => "--accent",
+        "hints" | "change" | "health-period" => "--accent",
         "network" => "--sibling",
         "chart-grid" => "--line",
         "chart-text" | "node" => "--ink-soft",

@@ -6,7 +6,9 @@ mod layers;
 use std::fmt::{self, Display};
 
 use dynamo_analysis::overview::Mode;
+use dynamo_lab::health::period::Period;
 use dynamo_lessons::Tab;
+use dynamo_sim::trace::loads::has_workload;
 
 use crate::commands::what_if::WhatIf;
 use crate::commands::what_if::text::WORDS;
@@ -59,6 +61,14 @@ fn comparison(name: &str) -> Action {
     Action::Fail(unknown("comparison", name, &[&words, "or R and W as in r1-w3"]))
 }
 
+/// The action that selects a period by its name.
+fn period(name: &str) -> Action {
+    match Period::from_option(name) {
+        Some(period) => Select::Period(period).into(),
+        None => Action::Fail(unknown("period", name, &["latest", "all", "fault-1", "fault-2"])),
+    }
+}
+
 /// What is on screen: `&chapter=repair&compare=strict&mode=keys&view=load&why=c1.2`.
 ///
 /// The names of the comparison, the mode and the view are checked when it is shown, so that a notice
@@ -70,6 +80,7 @@ pub struct Screen {
     is_at_end: bool,
     mode: Option<String>,
     view: Option<String>,
+    period: Option<String>,
     /// What is open over the run.
     pub layers: Layers,
 }
@@ -86,6 +97,7 @@ impl Screen {
             is_at_end: false,
             mode: Some(session.mode().name().into()),
             view: session.selection.view.map(Tab::name),
+            period: session.selection.period.map(Period::option),
             layers: Layers::of(session),
         }
     }
@@ -113,6 +125,13 @@ impl Screen {
         screen
     }
 
+    /// Names the period on screen, unless it is the one that the address implies.
+    pub(super) fn name_period(&mut self, session: &Session, implied: Period) {
+        let period = session.period();
+        let has_figures = has_workload(session.document.run.get().script());
+        self.period = (has_figures && period != implied).then(|| period.option());
+    }
+
     /// Reads what [`Display`] has written. It skips other options, and a damaged one of a layer.
     pub fn parse(text: &str) -> Screen {
         let mut layers = Layers::default();
@@ -125,6 +144,7 @@ impl Screen {
             is_at_end: part(text, "t").is_some_and(|time| time.eq_ignore_ascii_case("end")),
             mode: part(text, "mode").map(String::from),
             view: part(text, "view").filter(|name| !is_no_view(name)).map(String::from),
+            period: part(text, "period").map(String::from),
             layers,
         }
     }
@@ -148,6 +168,7 @@ impl Screen {
             if self.is_at_end { end(&session) } else { None },
             self.mode.as_deref().map(mode),
             self.view.as_deref().map(view),
+            self.period.as_deref().map(period),
         ];
         actions.into_iter().flatten().fold(session, |session, action| session.reduce(action))
     }
@@ -186,6 +207,7 @@ impl Display for Screen {
         text.add("t", self.is_at_end.then_some("end"));
         text.add("mode", self.mode.as_ref());
         text.add("view", self.view.as_ref());
+        text.add("period", self.period.as_ref());
         self.layers.print(&mut text);
         f.write_str(&text.0)
     }
@@ -205,6 +227,8 @@ impl Text {
 
 /// Applies the options of a hash in an embed or a printout, where a link opens no layer.
 pub fn with_options(session: Session, hash: &str) -> Session {
+    // The text around an embed whose address names no period quotes the whole run's figures.
+    let session = session.reduce(Select::WholeRunByDefault);
     Screen::of_address(hash).show_look(session)
 }
 

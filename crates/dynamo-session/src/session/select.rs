@@ -3,6 +3,7 @@
 use dynamo_analysis::overview::Mode;
 use dynamo_analysis::pick::Pick;
 use dynamo_core::{ClientId, Key, NodeId};
+use dynamo_lab::health::period::Period;
 use dynamo_lessons::Tab;
 
 use super::Session;
@@ -42,6 +43,10 @@ pub enum Select {
     Fill(bool),
     /// Keeps the fields of the form for traffic.
     Traffic(Vec<String>),
+    /// Counts the requests of this period.
+    Period(Period),
+    /// Counts the whole of every run for which no period is chosen, as an embed does.
+    WholeRunByDefault,
     /// Gives the stage to the view or the diagram, or back to the ring.
     Enlarge(bool),
     /// Returns an enlarged view to its usual size, also beneath a tool.
@@ -80,6 +85,8 @@ impl Session {
             }
             Select::Fill(fills) => selection.fill_window(fills),
             Select::Traffic(fields) => selection.traffic = Some(fields),
+            Select::Period(period) => selection.period = Some(period),
+            Select::WholeRunByDefault => self.user.counts_whole_runs = true,
             Select::ToScale(is_to_scale) => selection.is_to_scale = is_to_scale,
             Select::Enlarge(is_large) => selection.enlarge(is_large),
             Select::ShrinkView => selection.shrink_view(),

@@ -3,16 +3,17 @@
 use std::rc::Rc;
 
 use dynamo_analysis::causality::Question;
-use dynamo_check::audit::health::ClientOutcome;
-use dynamo_lab::health::{Interval, Timeline, interval_for};
+use dynamo_check::audit::health::{Band, ClientOutcome};
+use dynamo_explain::phrases::text::instant;
+use dynamo_lab::health::period::{Period, Span, faults};
+use dynamo_lab::health::{Timeline, interval_for};
 use dynamo_sim::script::{Trigger, Workload};
 use dynamo_sim::trace::EventId;
 use dynamo_sim::trace::loads::{has_workload, workloads};
-use dynamo_sim::{Command, Moment, Script, Time};
+use dynamo_sim::{Command, Moment, Script, Time, english};
 
-use crate::document::Document;
 use crate::selection::step_view::StepView;
-use crate::session::{Action, Explain, Jump, Session};
+use crate::session::{Action, Explain, Jump, Select, Session};
 use crate::trace::shared::SharedRun;
 use crate::words;
 
@@ -20,6 +21,8 @@ use crate::words;
 const SPANS: [u64; 8] = [30, 60, 120, 300, 600, 1_200, 1_800, 3_600];
 /// During playback, the report advances in steps of this many microseconds.
 const STEP: u64 = 1_000_000;
+/// The same in slow motion.
+const SLOW_STEP: u64 = 100_000;
 
 /// What a chart with added traffic is about.
 pub const ADDED: &str =
@@ -37,9 +40,41 @@ pub struct Report {
     pub end: Time,
     /// Whether a lesson added the traffic for the chart only, so that the ring shows none of it.
     pub is_added: bool,
+    /// The period that all runs count.
+    pub period: Period,
+    /// The faults and changes of the user's run, which define the periods.
+    bands: Vec<Band>,
+    /// The playhead, as far as the figures have followed it.
+    now: Time,
     /// The index of the run that the ring shows.
     shown: usize,
     of: Vec<SharedRun>,
+}
+
+/// What decides a report, apart from its runs.
+#[derive(Clone, Copy, PartialEq)]
+struct Extent {
+    period: Period,
+    now: Time,
+    /// How far the chart is drawn.
+    until: Time,
+}
+
+/// The time up to which the figures follow the playhead.
+fn counted_time(session: &Session, bands: &[Band], last: Option<&Report>) -> Time {
+    let now = session.playhead().time;
+    // An explanation goes back to its request, but the figures that have led to it stay.
+    if let Some(asked) = &session.selection.why {
+        return now.max(asked.until.time);
+    }
+    if !session.player.is_playing() {
+        return now;
+    }
+    let step = if session.player.rate().is_fast() { STEP } else { SLOW_STEP };
+    let last_step = Time(now.as_micros() / step * step);
+    // The figures do not fall when playback resumes, and a new fault begins its period at once.
+    let others = faults(bands).map(|fault| fault.from).chain(last.map(|report| report.now));
+    others.filter(|time| *time <= now).fold(last_step, Time::max)
 }
 
 impl PartialEq for Report {
@@ -60,7 +95,7 @@ fn runs(session: &Session) -> (Vec<SharedRun>, usize) {
 impl Report {
     /// The report for the current moment, if the run has a workload. It is `last` while that holds.
     pub fn of(session: &Session, last: Option<Rc<Report>>) -> Option<Rc<Report>> {
-        let (document, player) = (&session.document, &session.player);
+        let document = &session.document;
         let run = document.run.get();
         if !has_workload(run.script()) {
             return None;
@@ -72,21 +107,46 @@ impl Report {
         let (of, shown) = runs(session);
         let is_same = |one: &SharedRun, other: &SharedRun| one.is_same_run(other);
         let last = last.filter(|it| is_same(&it.of[0], &of[0]));
-        let now = player.playhead().time;
-        let now = if player.is_playing() { Time(now.as_micros() / STEP * STEP) } else { now };
-        let until = now.max(planned.or(last.as_deref().map(Report::until)).unwrap_or_default());
-        // A large run is simulated in slices, and its chart grows with them.
-        let until =
-            if document.run.is_partial() { until.min(document.run.known_until()) } else { until };
-        let until = until.min(session.pictured_run().limit());
-        let last = last.filter(|it| {
-            (it.until(), it.shown, it.of.len()) == (until, shown, of.len())
-                && it.of.iter().zip(&of).all(|(one, other)| is_same(one, other))
-        });
+        let extent = Report::extent_for(session, planned, last.as_deref());
+        let is_current = |last: &Report| {
+            last.extent() == extent
+                && last.shown == shown
+                && last.of.len() == of.len()
+                && last.of.iter().zip(&of).all(|(one, other)| is_same(one, other))
+        };
+        if last.as_deref().is_some_and(is_current) {
+            return last;
+        }
+        let Extent { now, until, .. } = extent;
         let mut spans = SPANS.into_iter().map(|seconds| Time(seconds * 1_000_000));
         let end = planned.filter(|end| until <= *end && now <= *end);
         let end = end.or_else(|| spans.find(|end| *end > until)).unwrap_or(until).max(Time(1));
-        Some(last.unwrap_or_else(|| Rc::new(Report::new(document, (of, shown), until, end))))
+        Some(Rc::new(Report::new(session, (of, shown), extent, end, last.as_deref())))
+    }
+
+    fn extent_for(session: &Session, planned: Option<Time>, last: Option<&Report>) -> Extent {
+        let health = session.document.run.health();
+        let bands = health.bands();
+        let chosen = session.period().band(bands);
+        let period = match session.period() {
+            // Undo may have removed the chosen fault.
+            Period::Fault(_) if chosen.is_none() => Period::Latest,
+            period => period,
+        };
+        let now = counted_time(session, bands, last);
+        let drawn = planned.or(last.map(Report::until)).unwrap_or_default();
+        // A link may choose a fault that is ahead of its playhead.
+        let needed = chosen.map(|fault| fault.until.unwrap_or(fault.from)).unwrap_or_default();
+        let mut until = now.max(drawn).max(needed).min(session.pictured_run().limit());
+        // A large run is simulated in slices, and its chart grows with them.
+        if session.document.run.is_partial() {
+            until = until.min(session.document.run.known_until());
+        }
+        Extent { period, now, until }
+    }
+
+    fn extent(&self) -> Extent {
+        Extent { period: self.period, now: self.now, until: self.until() }
     }
 
     /// The report for a file. While the run plays, the one on screen is up to a second behind.
@@ -99,11 +159,19 @@ impl Report {
     }
 
     fn new(
-        document: &Document,
+        session: &Session,
         (of, shown): (Vec<SharedRun>, usize),
-        until: Time,
+        Extent { period, now, until }: Extent,
         end: Time,
+        last: Option<&Report>,
     ) -> Self {
+        let document = &session.document;
+        let bands = document.run.health().bands().to_vec();
+        // A lesson or an embed that has only ever counted the whole run has no period to name.
+        let span = match (period, session.selection.period) {
+            (Period::WholeRun, None) => Span::up_to(until),
+            _ => period.span(&bands, now, until),
+        };
         let name = |index: usize| match (document.variant_names(), &document.comparison) {
             (Some(names), _) => names[index].clone(),
             (None, Some(other)) if index != shown => words::run_name(&document.tree, other.place),
@@ -111,13 +179,14 @@ impl Report {
         };
         let timeline = |(index, run): (usize, &SharedRun)| {
             let run = run.clone().known_to(until);
-            let until = until.min(run.limit());
-            let timeline =
-                Timeline::new(&run.health(), run.get().trace(), until, interval_for(end));
+            let earlier = last.and_then(|last| last.timeline_of(&run));
+            let mut timeline = earlier.cloned().unwrap_or_default();
+            timeline.extend(&run.health(), until.min(run.limit()), interval_for(end));
+            timeline.count(&run.health(), run.get().trace(), &span);
             (name(index), timeline)
         };
         let runs = of.iter().enumerate().map(timeline).collect();
-        Report { runs, end, is_added: false, shown, of }
+        Report { runs, end, is_added: false, period, bands, now, shown, of }
     }
 
     /// The report of a lesson's script with the traffic that a step adds, if it adds any.
@@ -160,21 +229,55 @@ impl Report {
             runs.push((name, timeline));
             of.push(run);
         }
-        Some(Report { runs, end, is_added: true, shown: 0, of })
+        Some(Report {
+            runs,
+            end,
+            is_added: true,
+            period: Period::WholeRun,
+            bands: Vec::new(),
+            now: end,
+            shown: 0,
+            of,
+        })
     }
 
-    /// The totals of the shown run, and the latencies of its requests that did not fail, in
-    /// microseconds.
-    pub fn latencies(&self) -> (&Interval, Vec<u64>) {
-        let health = self.of[self.shown].health();
-        let served =
-            health.responses(self.until()).iter().filter(|it| it.outcome != ClientOutcome::Failed);
-        (&self.runs[self.shown].1.total, served.map(|it| it.latency.as_micros()).collect())
+    /// The timeline of the run that the ring shows.
+    pub fn shown_timeline(&self) -> &Timeline {
+        &self.runs[self.shown].1
     }
 
-    /// The time up to which requests are counted.
+    /// The timeline of a run, if it is one of this report's.
+    pub fn timeline_of(&self, run: &SharedRun) -> Option<&Timeline> {
+        let index = self.of.iter().position(|own| own.is_same_run(run))?;
+        Some(&self.runs[index].1)
+    }
+
+    /// The time up to which the chart is drawn.
     pub fn until(&self) -> Time {
-        self.runs[self.shown].1.total.end
+        self.shown_timeline().end
+    }
+
+    /// The periods that can be chosen, with their names.
+    pub fn periods(&self) -> Vec<(Period, String)> {
+        let name = |period: Period| {
+            let span = period.span(&self.bands, self.now, self.until());
+            english::capitalized(&span.name.unwrap_or_default())
+        };
+        let mut periods = Vec::from([Period::Latest, Period::WholeRun].map(|it| (it, name(it))));
+        let begun = faults(&self.bands).take_while(|fault| fault.from <= self.until());
+        for (index, fault) in begun.enumerate() {
+            let period = Period::Fault(index);
+            if period == self.period || Period::of_band(fault, &self.bands) == Some(period) {
+                periods.push((period, format!("{} at {}", name(period), instant(fault.from))));
+            }
+        }
+        periods
+    }
+
+    /// What a press on a fault's band does: it counts that fault, and a second press the whole run.
+    pub fn press_band(&self, band: &Band) -> Option<Select> {
+        let pressed = Period::of_band(band, &self.bands)?;
+        Some(Select::Period(if pressed == self.period { Period::WholeRun } else { pressed }))
     }
 
     /// The action that explains a response of one of the runs.
@@ -186,15 +289,14 @@ impl Report {
         }
     }
 
-    /// The action that explains the latest response with an outcome, in one of the runs.
-    pub fn why_latest(&self, run: usize, outcome: ClientOutcome, until: Time) -> Option<Action> {
+    /// The action that explains the period's latest response with an outcome, in one of the runs.
+    pub fn why_latest(&self, run: usize, outcome: ClientOutcome) -> Option<Action> {
         // The ring does not show traffic that a lesson has added.
         if self.is_added {
             return None;
         }
-        let health = self.of.get(run)?.health();
-        let latest = health.responses(until).iter().rfind(|it| it.outcome == outcome)?;
-        Some(self.why(run, latest.event))
+        let (_, timeline) = self.runs.get(run)?;
+        Some(self.why(run, timeline.total.latest[outcome as usize]?))
     }
 
     /// The totals of all runs in words.
@@ -203,12 +305,18 @@ impl Report {
             1 => run.summary(),
             _ => format!("With {name}: {}", run.summary()),
         };
-        self.runs.iter().map(of).collect::<Vec<_>>().join(" ")
+        let period = self.shown_timeline().period_name.iter();
+        let period = period.map(|name| format!("Counted {name}."));
+        period.chain(self.runs.iter().map(of)).collect::<Vec<_>>().join(" ")
     }
 }
 
-/// How many of a run's requests have been ok, stale and failed up to a time.
-pub fn counts(run: &SharedRun, now: Time) -> [usize; 3] {
+/// How many of a run's requests have been ok, stale and failed in the period of a report. A staged
+/// example has no report, and counts from its start up to `now`.
+pub fn counts(report: Option<&Report>, run: &SharedRun, now: Time) -> [u64; 3] {
+    if let Some(timeline) = report.and_then(|report| report.timeline_of(run)) {
+        return timeline.total.counts;
+    }
     let mut counts = [0; 3];
     run.health().responses(now).iter().for_each(|it| counts[it.outcome as usize] += 1);
     counts
@@ -229,11 +337,11 @@ mod tests {
     fn only_the_highest_percentile_shows_the_tail_of_the_latency_lesson() {
         assert!(report("one-request-in-a-thousand", 3).is_none());
         let report = report("one-request-in-a-thousand", 4).expect("traffic");
-        let (total, latencies) = report.latencies();
+        let total = &report.shown_timeline().total;
         let [median, tail] = [500, 999].map(|it| total.percentile(it).expect("enough samples"));
-        let mean = latencies.iter().sum::<u64>() / latencies.len() as u64;
+        let mean = total.mean() as u64;
         assert!(tail > 4 * median && mean < median * 11 / 10, "{median} {mean} {tail}");
-        assert_eq!(latencies.len() as u64, total.requests());
+        assert_eq!(total.latencies.total(), total.requests());
         assert_eq!(report.end, Time(3_800_000), "the chart ends before the next slowdown");
     }
 

@@ -388,9 +388,8 @@ fn the_counts_of_traffic_explain_their_latest_request_and_its_client_shows_that(
         "mode=strict / at 0s workload clients=1 rate=50 length=2s / at 500ms crash n2 / at 500ms crash n3",
     );
     let report = Report::of(&session, None).expect("a report");
-    assert!(report.why_latest(0, ClientOutcome::Stale, report.until()).is_none());
-    let reading = session
-        .reduce(report.why_latest(0, ClientOutcome::Failed, report.until()).expect("a failure"));
+    assert!(report.why_latest(0, ClientOutcome::Stale).is_none());
+    let reading = session.reduce(report.why_latest(0, ClientOutcome::Failed).expect("a failure"));
     let why = why::open(&reading.document.run, &reading.selection).expect("an explanation");
     let Answer::Steps(steps) = &why.answer else { panic!("a story") };
     let end = view(&session);

@@ -128,7 +128,7 @@ impl Drawing<'_> {
         // In a compact window, the desk has the totals, unless the view covers it.
         let has_totals = self.layout.is_wide() || wanted.fills_window;
         let report = if has_totals { shown.report.clone() } else { None };
-        let totals = report.map(|report| html! { <Totals {report} has_latency={!has_modes} /> });
+        let totals = report.map(|report| html! { <Totals {report} /> });
         let has_bar = self.surface.tools && wanted.panel != Panel::Inspector;
         let bar = if has_bar { selection_bar(&shown, true) } else { Html::default() };
         let can_close = regions.stage == Part::Views && wanted.fills_window;

@@ -1,7 +1,5 @@
 //! The periods in which a fault or a membership change lasted.
 
-use std::fmt::Display;
-
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::{Change, NodeId, Shared, Strategy};
 use dynamo_sim::links::Links;
@@ -36,6 +34,17 @@ pub struct Band {
     pub from: Time,
     /// When it ended, if it has.
     pub until: Option<Time>,
+    /// What a sentence calls it, if it is a fault.
+    pub fault: Option<FaultName>,
+}
+
+/// The parts of a fault's name, as in "the crash of n2".
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct FaultName {
+    /// Such as "crash" or "partition".
+    pub noun: &'static str,
+    /// The name of its node, if it has one.
+    pub node: Option<String>,
 }
 
 #[derive(Clone, Debug)]
@@ -62,11 +71,11 @@ impl Bands {
         match &record.event {
             TraceEvent::NodeCrashed { node } => {
                 self.down.insert(*node);
-                self.set(BandKind::Node, down_label(self.setup.name(*node)), true, now);
+                self.set_down(*node, true, now);
                 self.change_machine(*node, now, &MachineState::crash);
             }
             TraceEvent::NodeStarted { boot } if self.down.remove(&boot.node) => {
-                self.set(BandKind::Node, down_label(self.setup.name(boot.node)), false, now);
+                self.set_down(boot.node, false, now);
             }
             TraceEvent::CommandApplied { command, .. } => self.command(command, now),
             _ if has_new_ring && memberships.unsettled(&self.down).is_none() => {
@@ -94,8 +103,8 @@ impl Bands {
             | Command::HealLinks(_) => {
                 self.links.apply(command);
                 let (is_cut, has_more) = (!self.links.cuts.is_empty(), !self.links.are_only_cut());
-                self.set(BandKind::Network, "partition".into(), is_cut, now);
-                return self.set(BandKind::Network, "link fault".into(), has_more, now);
+                self.set_network("partition", is_cut, now);
+                return self.set_network("link fault", has_more, now);
             }
             Command::Machine(node, fault @ (Pause | Resume | Slow(_) | Fill | Free)) => {
                 return self.change_machine(*node, now, &|it| it.apply(now, *fault));
@@ -104,7 +113,11 @@ impl Bands {
             _ => BandKind::Instant,
         };
         let until = (kind == BandKind::Instant).then_some(now);
-        self.all.push(Band { kind, label: self.label(command), from: now, until });
+        let fault = match command {
+            Command::Wipe(node) => Some(self.fault_of(*node, "wipe")),
+            _ => command.started_fault().map(|_| FaultName { noun: "fault", node: None }),
+        };
+        self.all.push(Band { kind, label: self.label(command), from: now, until, fault });
     }
 
     /// A command in plain words, or as in a script if it is rare.
@@ -142,22 +155,40 @@ impl Bands {
     fn change_machine(&mut self, node: NodeId, now: Time, change: &dyn Fn(&mut MachineState)) {
         let machine = self.machines.entry(node).or_default();
         change(machine);
-        let (MachineState { paused, slow, full, .. }, name) = (*machine, self.setup.name(node));
-        self.set(BandKind::Node, format!("{name} paused"), paused, now);
-        self.set(BandKind::Node, format!("{name} slow"), slow > 1, now);
-        self.set(BandKind::Node, format!("{name} disk full"), full, now);
+        let MachineState { paused, slow, full, .. } = *machine;
+        self.set_node(node, "paused", "pause", paused, now);
+        self.set_node(node, "slow", "slowdown", slow > 1, now);
+        self.set_node(node, "disk full", "full disk", full, now);
+    }
+
+    fn fault_of(&self, node: NodeId, noun: &'static str) -> FaultName {
+        FaultName { noun, node: Some(self.setup.name(node).to_string()) }
+    }
+
+    fn set_down(&mut self, node: NodeId, is_down: bool, now: Time) {
+        // A wipe also stops its node, which is not a second fault to name.
+        let wipe = Some(self.fault_of(node, "wipe"));
+        let is_wiped = self.all.last().is_some_and(|it| it.from == now && it.fault == wipe);
+        self.set_node(node, "down", if is_wiped { "wipe" } else { "crash" }, is_down, now);
+    }
+
+    fn set_node(&mut self, node: NodeId, state: &str, noun: &'static str, is_on: bool, now: Time) {
+        let label = format!("{} {state}", self.setup.name(node));
+        self.set(BandKind::Node, label, self.fault_of(node, noun), is_on, now);
+    }
+
+    fn set_network(&mut self, noun: &'static str, is_on: bool, now: Time) {
+        self.set(BandKind::Network, noun.into(), FaultName { noun, node: None }, is_on, now);
     }
 
     /// Begins or ends the band with this label.
-    fn set(&mut self, kind: BandKind, label: String, is_on: bool, now: Time) {
+    fn set(&mut self, kind: BandKind, label: String, fault: FaultName, is_on: bool, now: Time) {
         match self.all.iter_mut().rfind(|it| it.until.is_none() && it.label == label) {
-            None if is_on => self.all.push(Band { kind, label, from: now, until: None }),
+            None if is_on => {
+                self.all.push(Band { kind, label, from: now, until: None, fault: Some(fault) });
+            }
             Some(band) if !is_on => band.until = Some(now),
             _ => {}
         }
     }
-}
-
-fn down_label(node: impl Display) -> String {
-    format!("{node} down")
 }

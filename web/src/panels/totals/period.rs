@@ -1,0 +1,54 @@
+//! The period that the totals count: its name, and the choice of another.
+
+use std::rc::Rc;
+
+use dynamo_core::Duration;
+use dynamo_lab::health::period::Period;
+use dynamo_session::session::Select;
+use dynamo_session::shown::health::Report;
+use dynamo_sim::Time;
+
+use crate::kit::fields::use_select;
+use crate::kit::prelude::*;
+use crate::kit::text::length;
+use crate::state::store::use_dispatch;
+
+#[derive(PartialEq, Properties)]
+pub(super) struct PeriodProps {
+    pub report: Rc<Report>,
+}
+
+/// The menu of periods. It gives a keyboard and a finger what a click on the chart's bands does.
+#[component]
+pub(super) fn PeriodMenu(PeriodProps { report }: &PeriodProps) -> Html {
+    let dispatch = use_dispatch();
+    let choose = Callback::from(move |option: String| {
+        if let Some(period) = Period::from_option(&option) {
+            dispatch.dispatch(Select::Period(period));
+        }
+    });
+    let (select, onchange) = use_select(report.period.option(), choose);
+    let option = |(period, name): (Period, String)| {
+        html! { <option key={period.option()} value={period.option()}>{ name }</option> }
+    };
+    html! {
+        <select ref={select} class="input totals-period" aria-label="Period" {onchange}>
+            { for report.periods().into_iter().map(option) }
+        </select>
+    }
+}
+
+/// The caption of the totals. It names the period, unless the menu does.
+pub(super) fn caption(report: &Report, has_menu: bool) -> String {
+    let timeline = report.shown_timeline();
+    let name = match &timeline.period_name {
+        Some(name) if !has_menu => format!(" {name}"),
+        _ => String::new(),
+    };
+    let time = |time: Time| match time.since(Time::ZERO) {
+        Duration::ZERO => "0 s".into(),
+        elapsed => length(elapsed),
+    };
+    let total = &timeline.total;
+    format!("What clients saw{name}, from {} to {}", time(total.start), time(total.end))
+}
