@@ -261,9 +261,10 @@ fn automatic_time_shows_every_event_and_wastes_little_on_silence() {
 
 #[test]
 #[ignore = "slow"]
-fn a_long_load_plays_ever_faster_until_something_else_happens() {
+fn a_long_load_with_a_caption_plays_ever_faster_until_something_else_happens() {
     let text = "dynamo 1
 setup nodes=5 n=3 r=2 w=2 seed=5
+# Four clients shop.
 at 0s workload clients=4 rate=20 reads=0.5 keys=10 length=60s
 at 30s crash n3
 until 60s

@@ -1,12 +1,12 @@
 //! The URL and the line of HTML that embed a run, a lesson or a practice set in another page.
 
-use dynamo_explain::steps::notes::Note;
 use dynamo_lessons::{Block, Tab, plain};
 use dynamo_session::course::outline;
+use dynamo_session::document::activity::is_captioned;
 use dynamo_session::selection::topic::Topic;
 use dynamo_session::session::Session;
 use dynamo_sim::history::link::MAX_CHARACTERS;
-use dynamo_sim::{Moment, Script, Time};
+use dynamo_sim::{Moment, Time};
 
 use crate::platform::controls::{Control, ControlSet};
 
@@ -264,11 +264,6 @@ impl Parts {
             self.0.push(format!("{name}={}", String::from(js_sys::encode_uri_component(value))));
         }
     }
-}
-
-fn is_captioned(script: &Script) -> bool {
-    let comments = script.lines.iter().flat_map(|line| &line.comments);
-    comments.filter_map(|comment| Note::parse(comment)).any(|(_, note)| !note.text.is_empty())
 }
 
 /// The line of HTML that embeds a URL. It is not lazy, or it would be blank in print; `start.js`

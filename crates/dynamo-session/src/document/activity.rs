@@ -92,3 +92,9 @@ impl Activity {
         Look::of(self.staging().map(|it| it.look.mode).or(chapter).unwrap_or_default())
     }
 }
+
+/// Whether an author has written a caption for some line.
+pub fn is_captioned(script: &Script) -> bool {
+    let comments = script.lines.iter().flat_map(|line| &line.comments);
+    comments.filter_map(|comment| Note::parse(comment)).any(|(_, note)| !note.text.is_empty())
+}

@@ -87,6 +87,14 @@ fn default_traffic_has_few_siblings_until_a_partition() {
 }
 
 #[test]
+fn traffic_with_a_duration_plays_in_real_time_through_a_partition() {
+    let session = watched(act(&Session::default(), "workload rate=20 length=10s"), 2);
+    let session = watched(session.reduce(Action::in_turn(Preset::Partition)), 2);
+    let played = session.playhead().time.as_micros();
+    assert!((3_900_000..4_100_000).contains(&played), "{played}");
+}
+
+#[test]
 fn automatic_speed_plays_a_heavy_workload_at_a_hundred_requests_per_second() {
     let load = "at 0s workload clients=24 rate=1000 reads=0.5 keys=40 skew=0 length=1s\n";
     let script = format!("dynamo 1\nsetup nodes=5 seed=5\n{load}{load}until 1s\n");

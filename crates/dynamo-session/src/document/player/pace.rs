@@ -8,6 +8,7 @@ use itertools::Itertools;
 use super::speed::{Rate, SLOWEST, STILL_FRAME, Speed};
 use super::{Habits, Player, Watched};
 use crate::document::Document;
+use crate::document::activity::{Activity, is_captioned};
 use crate::trace::shared::SharedRun;
 use crate::trace::stops;
 
@@ -24,6 +25,10 @@ const IDLE_TAIL: f64 = 500.0;
 const SPEED_UP_AFTER: f64 = 250.0;
 /// Automatic speed plays at most this many workload requests per real second. Frames stall with more.
 const MOST_REQUESTS: f64 = 100.0;
+/// A workload that is no longer than this is a burst of requests, and not traffic to be watched.
+const LONGEST_BURST: Duration = Duration::seconds(1);
+/// The most requests per second that play in real time, which is the most that one workload sends.
+const MOST_TRAFFIC: f64 = 1_000.0;
 /// If events at more instants than this fall into one frame, they are shown together.
 const MOST_IN_A_FRAME: usize = 3;
 /// The longest step of one frame, so that time does not jump after the tab was suspended; in
@@ -137,7 +142,7 @@ impl Player {
     ) -> SharedRun {
         let (run, now) = (runs[0].clone(), self.playhead());
         let speed = match speed {
-            Speed::Automatic if self.is_live(&document.run) => Speed::Fixed(1, 1),
+            Speed::Automatic if self.is_real_time(document) => Speed::Fixed(1, 1),
             chosen => chosen,
         };
         let is_automatic = speed == Speed::Automatic;
@@ -212,13 +217,13 @@ impl Player {
         run: SharedRun,
         speed: Speed,
     ) -> SharedRun {
-        let is_live = self.is_live(&document.run);
-        let is_loaded = is_live || run.index().loads.at(self.playhead()).is_some();
+        let is_real_time = self.is_real_time(document);
+        let is_loaded = is_real_time || run.index().loads.at(self.playhead()).is_some();
         let rate = match speed {
             Speed::Fixed(simulated, real) if is_loaded => {
                 Some(f64::from(simulated) / f64::from(real))
             }
-            _ => is_live.then_some(1.0),
+            _ => is_real_time.then_some(1.0),
         };
         if let Some(rate) = rate {
             self.rate = Rate(rate);
@@ -244,6 +249,20 @@ impl Player {
     /// Whether traffic without a set end is running.
     pub fn is_live(&self, run: &SharedRun) -> bool {
         run.index().loads.is_live(self.playhead())
+    }
+
+    /// Whether automatic speed is real time. Traffic with a duration plays like endless traffic,
+    /// unless a text tells its story.
+    fn is_real_time(&self, document: &Document) -> bool {
+        if self.is_live(&document.run) {
+            return true;
+        }
+        let loads = &document.run.index().loads;
+        let now = self.playhead();
+        loads.at(now).is_some_and(|workload| workload.length > LONGEST_BURST)
+            && loads.rate(now) <= MOST_TRAFFIC
+            && matches!(document.activity, Activity::Own | Activity::Opened)
+            && !is_captioned(document.run.get().script())
     }
 
     fn end_of_run(&self, document: &Document, run: &SharedRun, to: Time) -> Option<Time> {
