@@ -114,3 +114,22 @@ fn a_node_offers_every_membership_change_that_can_work() {
     let full = after_all(&cluster("nodes=64"), &["crash n64"]);
     assert!(offers(&full, 64, "remove n64") && !offers(&full, 64, "replace n64 with n65"));
 }
+
+#[test]
+fn the_log_marks_every_stale_read_of_traffic() {
+    use dynamo_check::audit::health::ClientOutcome;
+    use dynamo_session::shown::log::anomaly;
+
+    let session = crate::integration::driver::opened(
+        "setup nodes=5 seed=7\nat 0s workload clients=2 rate=40 keys=3 length=3s\n\
+         at 500ms cut n1 n2 c1 from n3 n4 n5 c2\nuntil 4s",
+    );
+    let run = &session.document.run;
+    let shown = crate::integration::driver::shown(&session, dynamo_sim::Moment::at(run.horizon()));
+    let mut responses = run.health().responses(run.horizon()).to_vec();
+    responses.retain(|response| response.outcome == ClientOutcome::Stale);
+    assert!(!responses.is_empty());
+    for response in responses {
+        assert!(anomaly(&shown, &run.row_of(response.event).expect("a row").row).is_some());
+    }
+}

@@ -6,9 +6,11 @@ mod hold;
 use dynamo_analysis::causality::Question;
 use dynamo_analysis::pick::Pick;
 use dynamo_core::Key;
+use dynamo_explain::phrases::flags::anomaly_title;
+use dynamo_scene::palette::severity_class;
 use dynamo_session::session::Playback;
 use dynamo_session::shown::Shown;
-use dynamo_session::shown::log::Entry;
+use dynamo_session::shown::log::{Entry, anomaly};
 use dynamo_session::trace::index::{LogRow, Look};
 use dynamo_session::trace::shared::SharedRun;
 use dynamo_session::words::text;
@@ -188,6 +190,8 @@ fn row_html(shown: &Shown, dispatch: &Dispatch, row: LogRow) -> Html {
     let id = words.id;
     let is_outcome = matches!(look, Look::Good | Look::Bad | Look::Unknown | Look::Decision);
     let Entry { what, note } = Entry::of(shown, &words);
+    let anomaly = anomaly(shown, &words);
+    let look = anomaly.map_or(look_class(look), severity_class);
     let about = format!("{} {what}", who(&words.who));
     let ask = is_outcome.then(|| why(dispatch, Question::Event(id), about));
     let is_picked = (pick.is_some() && pick == shown.pick).then_some("is-picked");
@@ -195,10 +199,11 @@ fn row_html(shown: &Shown, dispatch: &Dispatch, row: LogRow) -> Html {
     let onclick = Callback::from(move |_| dispatch.dispatch(Playback::Show(id, pick.clone())));
     html! {
         <li key={words.id.0}>
-            <button type="button" class={classes!("log-row", look_class(look), is_picked)} {onclick}>
+            <button type="button" class={classes!("log-row", look, is_picked)} {onclick}>
                 <span class="log-time">{ millis(words.moment.time) }</span>{ " " }
                 <span class="log-who">{ who(&words.who) }</span>{ " " }
                 <span class="log-what">{ phrase(&what) }</span>{ " " }
+                if let Some(anomaly) = anomaly { <b class="log-flag">{ anomaly_title(anomaly) }</b>{ " " } }
                 <span class="log-note">{ phrase(&note) }</span>{ " " }{ step_number(shown.step(id)) }
             </button>
             { for ask }

@@ -1,5 +1,6 @@
 //! The wording of the log. A row that names no version and no request reads as in a transcript.
 
+use dynamo_check::audit::Anomaly;
 use dynamo_core::id::Subject;
 use dynamo_core::message::{GetOutcome, PutOutcome};
 use dynamo_core::{Message, Operation, Outcome, RequestId, Sibling, Slot, Store};
@@ -32,6 +33,15 @@ impl Entry {
             note: Phrase::new(&row.note),
         })
     }
+}
+
+/// What is wrong with the result in a row, as of the current moment. Its client sees a success.
+pub fn anomaly(shown: &Shown, row: &Row) -> Option<Anomaly> {
+    let request = match shown.run.get().trace().get(row.id)?.event {
+        TraceEvent::OperationEnded { request, .. } => request,
+        _ => return None,
+    };
+    shown.run.audit().flag(request, shown.events).map(|flag| flag.anomaly)
 }
 
 fn reworded(shown: &Shown, row: &Row) -> Option<Entry> {
