@@ -154,6 +154,8 @@ pub struct Drawing<'a> {
     pub offers_one_token: bool,
     /// Whether an outage has only its headline, because a chart and a view say the rest.
     pub is_brief: bool,
+    /// Whether every request of the running traffic fails.
+    pub are_requests_failing: bool,
     /// Whether students have yet to predict what happens, which a label such as "Conflict" could tell.
     pub is_asking: bool,
 }
@@ -195,6 +197,7 @@ impl<'a> Drawing<'a> {
             has_links: false,
             offers_one_token: false,
             is_brief: false,
+            are_requests_failing: false,
             is_asking: false,
         }
     }
@@ -237,6 +240,7 @@ impl<'a> Drawing<'a> {
                 is_fast,
                 overview: Some(overview),
                 is_brief: self.is_brief,
+                are_requests_failing: self.are_requests_failing,
                 ..plain
             };
             let mut board = None;

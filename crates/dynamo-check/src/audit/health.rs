@@ -16,6 +16,10 @@ pub use bands::{Band, BandKind, FaultName};
 /// The interval at which replicas and hints are counted.
 pub const SAMPLE_EVERY: Duration = Duration::millis(100);
 
+/// All requests count as failing once so many have failed in a row, for at least so long.
+const FAILURES_IN_A_ROW: usize = 10;
+const FAILING_FOR: Duration = Duration::seconds(1);
+
 /// What a client experienced, the worst last.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum ClientOutcome {
@@ -102,6 +106,13 @@ impl Health {
     /// The responses up to and including a time, in order.
     pub fn responses(&self, until: Time) -> &[Response] {
         &self.responses[..self.responses.partition_point(|it| it.time <= until)]
+    }
+
+    /// Whether all requests are failing at a time. A few failures in a row can be chance.
+    pub fn are_all_failing(&self, now: Time) -> bool {
+        let latest_first = self.responses(now).iter().rev();
+        let failures = latest_first.take_while(|it| it.outcome == ClientOutcome::Failed);
+        failures.skip(FAILURES_IN_A_ROW - 1).any(|it| now.since(it.time) >= FAILING_FOR)
     }
 
     /// The last sample at or before a time.

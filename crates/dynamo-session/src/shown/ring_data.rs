@@ -326,6 +326,7 @@ impl RingData {
             has_links: self.has_links,
             offers_one_token: self.offers_one_token,
             is_brief: self.is_brief,
+            are_requests_failing: self.are_requests_failing(),
             is_asking: self.is_asking,
             eyes: self.eyes,
             focus,
@@ -357,6 +358,14 @@ impl RingData {
             }
         }
         layers
+    }
+
+    /// Whether All keys shows traffic of which every request fails.
+    fn are_requests_failing(&self) -> bool {
+        let now = self.view.moment;
+        self.mode == Mode::Keys
+            && self.run.index().loads.at(now).is_some()
+            && self.run.health().are_all_failing(now.time)
     }
 
     /// All shapes, from the back to the front.

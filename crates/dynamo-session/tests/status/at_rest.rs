@@ -134,3 +134,20 @@ fn new_cluster_says_so_only_if_nothing_else_changes() {
     let has_notice = |session: Session| session.reduce(Navigate::Reset).notice.is_some();
     assert!(has_notice(Session::default()) && !has_notice(clicked(&[PUT])));
 }
+
+#[test]
+fn the_headline_says_when_all_requests_of_traffic_fail() {
+    let script = "setup nodes=5 mode=strict\nat 0s workload rate=30 keys=10 length=6s\n\
+                  at 1s crash n1 n2 n3 n4\nuntil 7s";
+    let opened = crate::integration::driver::opened(script);
+    let at = |millis: u64| {
+        let moment = dynamo_sim::Moment::at(dynamo_sim::Time(millis * 1_000));
+        opened.reduce(dynamo_session::session::Playback::Seek(moment))
+    };
+    assert!(texts(&at(1_100), PHONE, "legend.failing").is_empty());
+    for size in [PHONE, Size::default()] {
+        let headline = texts(&at(5_500), size, "legend.failing").join(" ");
+        assert!(headline.ends_with("equests fail"), "{headline}");
+        assert!(texts(&at(5_500), size, "legend.risk").is_empty());
+    }
+}

@@ -43,6 +43,10 @@ pub(in crate::stage) fn paint_headline(
     room: &mut Room<'_>,
     items: &mut Vec<Item>,
 ) {
+    // For clients, that matters more than where the copies are. Only a loss is worse.
+    if scene.are_requests_failing && outage.worst() != Risk::Lost {
+        return paint_failing(scene, room, items);
+    }
     let (plan, worst, all) = (scene.plan, outage.worst(), outage.risks.len());
     let classes = |risk| match risk {
         Risk::Lost | Risk::Stranded | Risk::Unreachable => ["headline alarm", "note alarm"],
@@ -88,6 +92,26 @@ pub(in crate::stage) fn paint_headline(
             legend::paint(plan, others, [1.0, 0.0], room, items);
         }
     }
+}
+
+/// Draws the headline of traffic that fails, in the largest form that leaves the ring free.
+fn paint_failing(scene: &Scene<'_>, room: &mut Room<'_>, items: &mut Vec<Item>) {
+    let block = |font: f64, texts: &[&str]| -> Vec<Line<'_>> {
+        let line = |(id, text): (&'static str, &&str)| Line {
+            font,
+            ..Line::new(id, "headline alarm", text.to_string())
+        };
+        ["failing", "failing.more"].into_iter().zip(texts).map(line).collect()
+    };
+    let large = legend::headline_font(scene.plan);
+    let blocks = [
+        block(large, &["All requests fail"]),
+        block(large, &["All requests", "fail"]),
+        block(large, &["Requests", "fail"]),
+    ];
+    let smallest = block(SMALLEST, &["Requests", "fail"]);
+    let fitting = blocks.iter().find(|lines| legend::fits(scene.plan, lines, [0.0, 0.0], room));
+    legend::force(scene.plan, fitting.unwrap_or(&smallest), [0.0, 0.0], room, items);
 }
 
 /// Draws for how many keys a put and a get would work. Embeds, slides and exports have no side view

@@ -67,6 +67,8 @@ pub(in crate::stage) struct Scene<'a> {
     pub offers_one_token: bool,
     /// Whether an outage has only its headline, because a chart and a view say the rest.
     pub is_brief: bool,
+    /// Whether every request of the running traffic fails.
+    pub are_requests_failing: bool,
     /// Whether students have yet to predict what happens, which a label such as "Conflict" could tell.
     pub is_asking: bool,
 
@@ -125,6 +127,7 @@ impl<'a> Scene<'a> {
             has_links: false,
             offers_one_token: false,
             is_brief: false,
+            are_requests_failing: false,
             is_asking: false,
             overview: None,
             quorums: None,
