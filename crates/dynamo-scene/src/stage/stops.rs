@@ -1,6 +1,5 @@
 //! The areas that take clicks and keyboard focus.
 
-use dynamo_analysis::condition::members::Standing;
 use dynamo_analysis::overview::Overview;
 use dynamo_analysis::pick::Pick;
 use dynamo_core::{ClientId, NodeId};

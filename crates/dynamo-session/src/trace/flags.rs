@@ -1,6 +1,7 @@
 //! The labels of flags, which name versions by their place in the whole run.
 
 use dynamo_check::audit::{Anomaly, Flag};
+use dynamo_core::RequestId;
 use dynamo_explain::phrases::Names;
 use dynamo_explain::phrases::flags::{ClientFlag, anomaly_label, brief_anomaly_label};
 use dynamo_sim::View;

@@ -1,6 +1,7 @@
 //! The settings that "Same run with…" offers. Listing them simulates nothing.
 
 use dynamo_core::Versioning;
+use dynamo_lab::quorums::majority;
 use dynamo_sim::{Script, Setup};
 
 use super::{WhatIf, own_values};
@@ -54,10 +55,6 @@ fn quorums(script: &Script) -> Vec<WhatIf> {
         all.extend(sizes.iter().map(|w| quorum(*r, *w)));
     }
     all
-}
-
-fn majority(replicas: u8) -> u8 {
-    replicas / 2 + 1
 }
 
 /// A cluster that names no zone has one.
