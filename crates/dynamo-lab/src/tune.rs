@@ -4,7 +4,7 @@
 //! Simulation measures latency and rates, in stages:
 //!
 //! ```text
-//! Inputs -> Tuning::next -> Study -> Tuning::add -> ... -> Advice, Grid, Plot, Rows
+//! Inputs -> Tuning::next -> Study -> Tuning::add -> ... -> Advice, Grid, Rows
 //! ```
 
 mod advice;
@@ -17,7 +17,6 @@ mod guarantees;
 mod inputs;
 mod measured;
 mod parse;
-mod plot;
 mod systems;
 mod traffic;
 
@@ -49,10 +48,8 @@ pub enum Depth {
     /// The recommendation and its alternatives.
     Advice,
     /// Each of those under every failure.
-    Grid,
-    /// A short trial of every configuration.
     #[default]
-    Plot,
+    Grid,
     /// A full trial of every configuration.
     All,
 }
@@ -183,7 +180,6 @@ impl Tuning {
         }
         match depth {
             Depth::Advice => grid.clear(),
-            Depth::Plot => grid.append(&mut short),
             Depth::All if !rest.is_empty() => return (rest, true),
             _ => {}
         }

@@ -82,7 +82,7 @@ pub struct Chart {
 }
 
 /// The mark of a line, centred on a place.
-pub fn sign(line: usize, at: Point) -> Shape {
+fn sign(line: usize, at: Point) -> Shape {
     let d = match line % 4 {
         0 => return Shape::Circle { at, radius: 4.5 },
         1 => "m0-6l6 6l-6 6l-6-6z",
@@ -115,7 +115,7 @@ impl Chart {
     /// The shapes in a room of this width. The id of a point is `point.LINE.MARK`.
     pub fn items(&self, width: f64) -> Vec<Item> {
         let mut items = Vec::new();
-        let axes = self.paint_axes(LEFT, width, HEIGHT, &mut items);
+        let axes = self.paint_axes(width, &mut items);
         let at = |x, y| axes.at(x, y);
         for (index, line) in self.lines.iter().enumerate() {
             paint_line(index, line, self.y.is_log, at, &mut items);
@@ -140,31 +140,10 @@ impl Chart {
         items
     }
 
-    /// The points without lines, in a room of this size. Those of the first line are small and grey.
-    pub fn scatter(&self, width: f64, height: f64) -> Vec<Item> {
-        let mut items = Vec::new();
-        let axes = self.paint_axes(42.0, width, height, &mut items);
-        for (index, line) in self.lines.iter().enumerate() {
-            for (number, mark) in line.marks.iter().enumerate() {
-                let (id, at) = (format!("point.{index}.{number}"), axes.at(mark.x, mark.y));
-                let item = match index.checked_sub(1) {
-                    None => {
-                        Item::new(id, "chart-point is-other", Shape::Circle { at, radius: 3.5 })
-                    }
-                    Some(series) => {
-                        Item::new(id, class("point is-large", series), sign(series, at))
-                    }
-                };
-                items.push(item.titled(mark.title.as_str()));
-            }
-        }
-        items
-    }
-
-    fn paint_axes(&self, left: f64, width: f64, height: f64, items: &mut Vec<Item>) -> Axes<'_> {
-        let width = width.max(left + RIGHT + 100.0);
-        let (right, floor) = (width - RIGHT, height - BOTTOM);
-        let axes = Axes { x: &self.x, y: &self.y, left, right, top: TOP, floor };
+    fn paint_axes(&self, width: f64, items: &mut Vec<Item>) -> Axes<'_> {
+        let width = width.max(LEFT + RIGHT + 100.0);
+        let (right, floor) = (width - RIGHT, HEIGHT - BOTTOM);
+        let axes = Axes { x: &self.x, y: &self.y, left: LEFT, right, top: TOP, floor };
         axes.paint_y(items);
         axes.paint_x(width, items);
         axes

@@ -54,7 +54,6 @@ journey("the advice follows its inputs, and leads to runs and to all configurati
   await finished(page);
   await room(page).getByText(/95% of reads and writes succeed within 900\sms/).waitFor();
   assert.match(await picks(page).first().innerText(), /^Recommended\s+N=3 R=2 W=2 strict\s+Riak: n_val=3 .*pr=2 pw=2\s+p95: reads \d+ ms/);
-  await room(page).getByRole("button", { name: /^N=3 R=1 W=1 strict: p95 [\d.]+ ms, risk \d+$/ }).waitFor();
   assert.ok(await room(page).locator(".tool-body").evaluate((it) => it.scrollHeight <= it.clientHeight), "it fits one screen");
   await clean(page, "the advice", { part: ".tool" });
   await fits(page, "the advice");

@@ -160,7 +160,7 @@ fn rate(hits: u64, samples: u64) -> Figure {
 }
 
 /// A percentile of the slower kind of request, in microseconds, and a request that took as long.
-pub(super) fn tail(result: &CellResult, percentile: u64) -> Option<(u64, SampleRun)> {
+fn tail(result: &CellResult, percentile: u64) -> Option<(u64, SampleRun)> {
     let [reads, writes] = KINDS.map(|kind| {
         let point = result.of(kind).estimate(percentile)?;
         Some((point.value?, point.example))

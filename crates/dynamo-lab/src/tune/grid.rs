@@ -48,7 +48,7 @@ impl Tuning {
         }
     }
 
-    /// The percentile of the grid and the plot, for the slower kind of request.
+    /// The percentile of the grid, for the slower kind of request.
     pub(super) fn tail(&self, trial: &Trial) -> Option<u64> {
         (0..2).filter_map(|kind| self.percentile(trial, kind, self.inputs.short_percentile())).max()
     }

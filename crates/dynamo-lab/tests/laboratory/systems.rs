@@ -144,8 +144,6 @@ fn compared_rows_use_one_percentile() {
     let conflict = advice("nodes=3&failure=partition&percentile=99", 3);
     let percentiles: Vec<_> = conflict.picks.iter().map(|it| &it.latency[..4]).collect();
     assert_eq!(percentiles, ["p50 ", "p50 "]);
-    let plot = tuned("nodes=2&percentile=99", 3, Depth::Plot).plot().expect("a plot");
-    assert_eq!(plot.chart.y.title, "p99 latency (ms)");
 }
 
 #[test]

@@ -170,16 +170,8 @@ fn a_lost_data_centre_loses_only_writes_that_no_other_had_acknowledged() {
 }
 
 #[test]
-fn the_plot_has_every_row_and_the_recommendation_needs_few_of_them() {
-    let simulated = |depth| tuned("nodes=4&percentile=95", 1, depth);
-    let (advice, all) = (simulated(Depth::Advice), simulated(Depth::Plot));
-    assert_eq!((advice.trials().len(), advice.plot()), (2, None));
-    let plot = all.plot().expect("a plot");
-    assert_eq!(plot.examples.len(), all.rows().len());
-    let [others, recommended] = [0, 1].map(|line| &plot.chart.lines[line].marks);
-    assert!(recommended[0].title.starts_with("N=3 R=2 W=2 strict: p95 "), "{recommended:?}");
-    let one = others.iter().find(|it| it.title.starts_with("N=3 R=1 W=1 strict")).expect("a point");
-    assert!(one.x > recommended[0].x && one.y < recommended[0].y, "riskier and faster");
+fn the_recommendation_needs_few_trials() {
+    assert_eq!(tuned("nodes=4&percentile=95", 1, Depth::Advice).trials().len(), 2);
 }
 
 #[test]
@@ -215,7 +207,7 @@ fn every_valid_extreme_has_rows_whose_scripts_can_be_read_back() {
     ] {
         // Studies without any run are enough to generate every script.
         let mut tuning = Tuning::new(inputs(text));
-        while let Some((study, _)) = tuning.next(Depth::Plot) {
+        while let Some((study, _)) = tuning.next(Depth::All) {
             assert!(study.results().iter().all(|it| it.script(0).is_ok()), "{text}");
             tuning.add(&study);
         }

@@ -44,13 +44,13 @@ pub(crate) fn chart(frame: &Frame, picture: &Picture, runs: &Rc<Vec<String>>, ti
                     }
                 }) }
             </ul>
-            { points(frame, &picture.chart.items(frame.width), HEIGHT, Rc::new(go)) }
+            { points(frame, &picture.chart.items(frame.width), Rc::new(go)) }
         </div>
     }
 }
 
 /// The shapes of a chart. `go` is called with the number of the point that was selected.
-pub(crate) fn points(frame: &Frame, items: &[Item], height: f64, go: Rc<dyn Fn(usize)>) -> Html {
+fn points(frame: &Frame, items: &[Item], go: Rc<dyn Fn(usize)>) -> Html {
     let Frame { room, at, .. } = frame;
     let is_point = |item: &&Item| item.id.starts_with("point.");
     let last = items.iter().filter(is_point).count().saturating_sub(1);
@@ -89,7 +89,7 @@ pub(crate) fn points(frame: &Frame, items: &[Item], height: f64, go: Rc<dyn Fn(u
         }
     };
     html! {
-        <svg width="100%" height={number(height)} role="group" aria-label="Chart: arrow keys move between points, Enter opens the run" {onkeydown}>
+        <svg width="100%" height={number(HEIGHT)} role="group" aria-label="Chart: arrow keys move between points, Enter opens the run" {onkeydown}>
             { for items.iter().filter(|item| !is_point(item)).map(element) }
             { for items.iter().filter(is_point).enumerate().map(point) }
         </svg>

@@ -104,7 +104,7 @@ impl State {
             tuning.add(&study.borrow());
         }
         if self.stage.is_none() {
-            let next = tuning.next(if self.has_all { Depth::All } else { Depth::Plot });
+            let next = tuning.next(if self.has_all { Depth::All } else { Depth::Grid });
             self.stage = next.map(|(study, end)| (Rc::new(RefCell::new(study)), end));
         }
         self.is_going = self.stage.is_some();

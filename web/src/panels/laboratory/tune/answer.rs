@@ -1,22 +1,15 @@
-//! "Choose N, R and W": the recommendation, its alternatives, the grid of failures and the plot.
+//! "Choose N, R and W": the recommendation, its alternatives and the grid of failures.
 
 use std::cell::RefCell;
 use std::rc::Rc;
 
 use dynamo_lab::tune::{Advice, Pick, Role, Tone, Tuning};
-use dynamo_scene::chart::sign;
-use dynamo_scene::shape::{Item, Point};
 
 use super::table::table;
-use crate::kit::hooks::use_size;
 use crate::kit::prelude::*;
-use crate::kit::shapes::element;
 use crate::kit::tag;
-use crate::panels::laboratory::chart::{Frame, points};
 use crate::panels::laboratory::open::{Opener, open};
 use crate::state::store::use_dispatch;
-
-const PLOT_HEIGHT: f64 = 226.0;
 
 /// The props of [`Answer`].
 #[derive(Properties)]
@@ -47,11 +40,8 @@ impl PartialEq for AnswerProps {
 #[component]
 pub(crate) fn Answer(props: &AnswerProps) -> Html {
     let order = use_state_eq(|| 0usize);
-    let room = use_node_ref();
-    let (width, _) = use_size(&room);
-    let at = use_state_eq(|| 0usize);
-    let frame = Frame { room: room.clone(), width, at, dispatch: use_dispatch() };
-    let (on_open, dispatch) = (props.on_open.clone(), frame.dispatch.clone());
+    let on_open = props.on_open.clone();
+    let dispatch = use_dispatch();
     let opener: Opener = Rc::new(move |run, example, title| {
         on_open.emit(());
         open(run, example, title, &dispatch);
@@ -64,7 +54,6 @@ pub(crate) fn Answer(props: &AnswerProps) -> Html {
             <div class="advice-details">
                 <div class="advice-picks">{ advice.as_ref().map(picks) }</div>
                 if let Some(advice) = &advice { { grid(advice, &props.tuning, &opener) } }
-                <div ref={room} class="advice-plot chart">{ plot(&props.tuning, &frame, &opener) }</div>
                 if let Some(advice) = &advice {
                     <div class="advice-more">
                         { tag::fold("Conditions and method", html! {
@@ -110,19 +99,12 @@ fn note(title: &'static str, sentences: &[&str]) -> Option<Html> {
     (!sentences.is_empty()).then(|| html! { <p><b>{ title }</b>{ sentences.join(" ") }</p> })
 }
 
-/// The marker of a pick in the plot.
-fn marker(index: usize) -> Html {
-    let item =
-        Item::new("", format!("chart-point series-{index}"), sign(index, Point::new(7.0, 7.0)));
-    html! { <svg width="14" height="14" aria-hidden="true">{ element(&item) }</svg> }
-}
-
 fn picks(advice: &Advice) -> Html {
-    let card = |(index, pick): (usize, &Pick)| {
+    let card = |pick: &Pick| {
         let is_winner = pick.role == Role::Recommended;
         html! {
             <article class={classes!("advice-pick", is_winner.then_some("is-best"))}>
-                <h3><small>{ marker(index) }{ pick.role.title() }</small>{ " " }{ pick.configuration.to_string() }</h3>
+                <h3><small>{ pick.role.title() }</small>{ " " }{ pick.configuration.to_string() }</h3>
                 <p class="mono">{ &pick.terms }</p>
                 <p class="advice-latency">{ &pick.latency }</p>
                 <ul class="plain">
@@ -131,7 +113,7 @@ fn picks(advice: &Advice) -> Html {
             </article>
         }
     };
-    advice.picks.iter().enumerate().map(card).collect()
+    advice.picks.iter().map(card).collect()
 }
 
 fn grid(advice: &Advice, tuning: &Rc<RefCell<Tuning>>, opener: &Opener) -> Html {
@@ -164,7 +146,7 @@ fn grid(advice: &Advice, tuning: &Rc<RefCell<Tuning>>, opener: &Opener) -> Html 
             <caption class="hint">{ "Select a cell to watch it. “Possible”: not observed, but not ruled out." }</caption>
             <thead><tr>
                 <td />
-                { for advice.picks.iter().enumerate().map(|(index, it)| html! { <th scope="col">{ marker(index) }{ it.role.title() }</th> }) }
+                { for advice.picks.iter().map(|it| html! { <th scope="col">{ it.role.title() }</th> }) }
             </tr></thead>
             <tbody>
                 { for advice.failures.iter().enumerate().map(|(index, failure)| html! {
@@ -173,16 +155,4 @@ fn grid(advice: &Advice, tuning: &Rc<RefCell<Tuning>>, opener: &Opener) -> Html 
             </tbody>
         </table>
     }
-}
-
-fn plot(tuning: &Rc<RefCell<Tuning>>, frame: &Frame, opener: &Opener) -> Option<Html> {
-    let plot = tuning.borrow().plot()?;
-    let items = plot.chart.scatter(frame.width, PLOT_HEIGHT);
-    let (tuning, opener) = (tuning.clone(), opener.clone());
-    let open = move |point: usize| {
-        let (trial, example) = plot.examples[point];
-        let result = tuning.borrow().trials()[trial].result.clone();
-        opener(&result.run, example, &dynamo_lab::experiment::name(&result.cell));
-    };
-    Some(points(frame, &items, PLOT_HEIGHT, Rc::new(open)))
 }
