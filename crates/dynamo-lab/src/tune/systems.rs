@@ -114,6 +114,12 @@ pub(super) fn conditions(inputs: &Inputs, picks: &[Pick]) -> Vec<&'static str> {
              buckets without a type, where the latest timestamp wins.",
         ),
         (
+            !is_cassandra,
+            "The model flushes a write before it acknowledges it. Riak’s dw does so only with \
+             sync_on_write=all or a backend that syncs every write; otherwise a power failure can \
+             lose acknowledged writes.",
+        ),
+        (
             !is_cassandra && any(&|it| it.is_crowded(inputs)),
             "If a Riak cluster has only n_val nodes, or one more, some keys can have two primaries \
              on one machine, so one failure takes both. Verify the ring with \
@@ -162,7 +168,8 @@ pub(super) fn differences(inputs: &Inputs) -> Vec<&'static str> {
             (
                 true,
                 "The model reads all N replicas and takes the fastest R. Cassandra normally reads only \
-                 R, so a slow replica delays its reads until a speculative retry.",
+                 R, so a slow replica delays its reads until a speculative retry. In both, a read \
+                 at ONE repairs nothing.",
             ),
         ]),
     }

@@ -135,6 +135,10 @@ impl<'a> Traffic<'a> {
         }
         if inputs.system == System::Cassandra {
             fields += " coordinator=asked";
+            // A read at ONE asks a single replica, so it finds no difference to repair.
+            if r == 1 {
+                fields += " read-repair=off";
+            }
         }
         let mut text = format!(
             "dynamo 1\nsetup nodes={nodes} n={n} r={r} w={w} mode={mode} seed=0 positions=even scale={} \

@@ -158,3 +158,21 @@ fn a_latency_just_above_the_target_is_not_called_ok() {
     assert_eq!(cell.text, "OK");
     assert_eq!(healthy(millis - 0.1).text, "May be too slow");
 }
+
+#[test]
+fn only_cassandra_repairs_nothing_on_a_read_at_one() {
+    for system in ["cassandra", "riak"] {
+        let tuning = tuned(&format!("system={system}&nodes=2&percentile=95"), 1, Depth::All);
+        for row in tuning.rows() {
+            let script = row.trial.result.script(0).expect("a script");
+            let repairs = system == "riak" || row.configuration.r > 1;
+            assert_eq!(script.setup.config.read_repair, repairs, "{system}, {}", row.configuration);
+        }
+    }
+}
+
+#[test]
+fn riak_flushes_a_write_only_on_a_condition() {
+    let conditions = advice("system=riak&nodes=3&percentile=95", 1).conditions.concat();
+    assert!(conditions.contains("dw does so only with sync_on_write=all"), "{conditions}");
+}
