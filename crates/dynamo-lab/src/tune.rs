@@ -19,6 +19,7 @@ mod measured;
 mod parse;
 mod systems;
 mod traffic;
+mod weaknesses;
 
 use dynamo_sim::Script;
 

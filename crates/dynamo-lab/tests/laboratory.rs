@@ -2,6 +2,8 @@
 
 #[path = "laboratory/advice.rs"]
 mod advice;
+#[path = "laboratory/grid.rs"]
+mod grid;
 #[path = "laboratory/systems.rs"]
 mod systems;
 #[path = "laboratory/tune.rs"]

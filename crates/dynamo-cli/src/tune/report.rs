@@ -47,15 +47,27 @@ pub fn text(tuning: &Tuning, advice: &Advice, has_all: bool) -> String {
 fn grid(advice: &Advice) -> String {
     let names = advice.picks.iter().map(|it| it.configuration.to_string());
     let mut lines = vec![once(String::new()).chain(names).collect()];
-    let cell = |outcome: &CellOutcome| match &*outcome.detail {
-        "" => outcome.text.clone(),
-        detail => format!("{}, {detail}", outcome.text),
-    };
     for (index, failure) in advice.failures.iter().enumerate() {
-        let cells = advice.picks.iter().map(|it| it.outcomes[index].as_ref().map(cell));
-        lines.push(once(failure.to_string()).chain(cells.map(Option::unwrap_or_default)).collect());
+        let mut harms = vec![failure.to_string()];
+        let mut latencies = vec![String::new()];
+        for pick in &advice.picks {
+            let outcome = pick.outcomes[index].as_ref();
+            harms.push(outcome.map(harms_text).unwrap_or_default());
+            latencies.push(outcome.map(|it| it.latency.clone()).unwrap_or_default());
+        }
+        lines.push(harms);
+        if latencies.iter().any(|it| !it.is_empty()) {
+            lines.push(latencies);
+        }
     }
     aligned(&lines)
+}
+
+fn harms_text(outcome: &CellOutcome) -> String {
+    match &*outcome.detail {
+        "" => outcome.text.clone(),
+        detail => format!("{}, {detail}", outcome.text),
+    }
 }
 
 fn all(tuning: &Tuning) -> String {

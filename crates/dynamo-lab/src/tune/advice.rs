@@ -1,9 +1,8 @@
-//! The advice in words: what to choose, its weaknesses, and where the model differs.
+//! The advice in words: what to choose, why, and where the model differs.
 
-use dynamo_core::Strictness;
 use dynamo_sim::english;
 
-use super::figures::{KINDS, Punctuality, millis};
+use super::figures::{KINDS, Punctuality};
 use super::{
     CellOutcome, Configuration, Requirement, Requirements, Role, Scenario, Trial, TuneInput,
     Tuning, systems,
@@ -12,7 +11,6 @@ use crate::csv::decimal;
 use crate::histogram::samples_needed;
 
 pub(super) const DISJOINT: &str = "Local quorums need not overlap";
-const LOW_RF: &str = "ScyllaDB advises against an RF below 3 in any data centre.";
 
 /// The answer.
 #[derive(Clone, Debug)]
@@ -66,13 +64,15 @@ pub(super) fn shortfall(unmet: Requirements) -> String {
 }
 
 impl Scenario {
-    fn circumstance(self) -> &'static str {
+    pub(super) fn circumstance(self) -> &'static str {
         match self {
             Scenario::TwoDown => "with two nodes down",
             Scenario::Partition => "in a partition",
             Scenario::DataCentreLost => "with a data centre lost",
             Scenario::None => "while healthy",
-            _ => "with one node down",
+            Scenario::Slow => "with a slow node",
+            Scenario::LostDisk => "after a lost disk",
+            Scenario::OneDown | Scenario::Returning => "with one node down",
         }
     }
 }
@@ -91,7 +91,7 @@ impl Tuning {
                 terms: configuration.terms(inputs),
                 latency: String::new(),
                 unmet,
-                weaknesses: self.weaknesses(configuration, unmet),
+                weaknesses: self.weaknesses(row),
                 outcomes: inputs.failures().map(|it| self.outcome(row, it)).collect(),
             });
             trials.push(trial);
@@ -128,7 +128,7 @@ impl Tuning {
     }
 
     /// The kinds of request that were simulated.
-    fn kinds(trial: &Trial) -> impl Iterator<Item = (usize, &'static str)> {
+    pub(super) fn kinds(trial: &Trial) -> impl Iterator<Item = (usize, &'static str)> {
         ["reads", "writes"].into_iter().enumerate().filter(|it| trial.figures.requests[it.0] > 0)
     }
 
@@ -148,20 +148,7 @@ impl Tuning {
         if trial.scenario != Scenario::None {
             text += &format!(" {}", trial.scenario.circumstance());
         }
-        for ((kind, name), separator) in Tuning::kinds(trial).zip([": ", ", "]) {
-            let measured = self.inputs.measured_p99(self.rows[trial.row], trial.scenario, kind);
-            let source = if measured.is_some() && percentile == 990 { " (measured)" } else { "" };
-            match self.percentile(trial, kind, percentile) {
-                Some(micros) => {
-                    text.extend([separator, name, " ", &millis(micros as f64 / 1_000.0), source])
-                }
-                None if trial.result.of(KINDS[kind]).total() == 0 => {
-                    text.extend([separator, "all ", name, " fail"])
-                }
-                None => return "Too few requests succeed to measure their latency.".into(),
-            }
-        }
-        text
+        format!("{text}: {}", self.latencies(trial, percentile))
     }
 
     fn conclusion(&self, picks: &[Pick], trial: &Trial) -> (String, String) {
@@ -224,71 +211,5 @@ impl Tuning {
             );
         }
         (headline, reason)
-    }
-
-    fn weaknesses(&self, it: Configuration, unmet: Requirements) -> Vec<(String, bool)> {
-        let inputs = &self.inputs;
-        let harms = |scenario| it.harms(scenario, inputs);
-        let has_centres = inputs.data_centres > 1;
-        let mut outages = Vec::new();
-        for scenario in
-            [Scenario::OneDown, Scenario::TwoDown, Scenario::Partition, Scenario::DataCentreLost]
-        {
-            let is_implied = scenario == Scenario::TwoDown && harms(Scenario::OneDown).fails;
-            if inputs.allows(scenario) && harms(scenario).fails && !is_implied {
-                outages.push(scenario.circumstance());
-            }
-        }
-        let fails = format!("Requests can fail {}.", english::alternatives(&outages));
-        let hidden = match [Scenario::TwoDown, Scenario::Partition]
-            .map(|of| it.hides_keys(of, inputs))
-        {
-            [true, _] => "With both of its replicas down or cut off, a key reads as “not found”.",
-            [_, true] => "In a partition, a key with no reachable replica reads as “not found”.",
-            _ => "",
-        };
-        let stale = match it.mode {
-            Strictness::Sloppy if it.r + it.w > it.n && !it.overlaps(inputs) => {
-                "Reads can be stale: sloppy quorums need not overlap."
-            }
-            _ if !it.overlaps(inputs) => "Reads can be stale: R + W ≤ N.",
-            Strictness::Local => "Reads can miss writes from another data centre.",
-            _ if harms(Scenario::LostDisk).is_stale && it.w > 1 => {
-                "After a lost disk, reads can be stale until it is repaired."
-            }
-            _ => "",
-        };
-        let loses = match it.w {
-            1 => "One lost disk can lose acknowledged writes.",
-            _ if has_centres && harms(Scenario::DataCentreLost).loses => {
-                "A lost data centre can lose the latest writes."
-            }
-            _ => "",
-        };
-        let late = format!("Misses the latency target {}.", inputs.scenario.circumstance());
-        let slow = match it.crosses_wan(it.r.max(it.w), inputs) {
-            _ if unmet.has(Requirement::Target) => late.as_str(),
-            true if it.uses_racks(inputs) => "Requests wait for another rack.",
-            true => "Requests wait for another data centre.",
-            false => "",
-        };
-        let all = [
-            (loses, unmet.has(Requirement::Durable)),
-            (
-                if outages.is_empty() { "" } else { &fails },
-                unmet.has(Requirement::Available) || unmet.has(Requirement::Failure),
-            ),
-            (hidden, false),
-            (stale, unmet.has(Requirement::Fresh) || unmet.has(Requirement::FreshEverywhere)),
-            (slow, unmet.has(Requirement::Target)),
-            (if it.missing_replicas(inputs) > 0 { LOW_RF } else { "" }, false),
-        ];
-        let mut weaknesses = Vec::new();
-        for breaks in [true, false] {
-            for (text, _) in all.iter().filter(|it| it.1 == breaks && !it.0.is_empty()) {
-                weaknesses.push(((*text).into(), breaks));
-            }
-        }
-        weaknesses
     }
 }

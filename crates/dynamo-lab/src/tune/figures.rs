@@ -35,7 +35,7 @@ pub struct Figures {
     /// The median read and write latency.
     pub medians: [Figure; 2],
     /// The number of failed requests, stale reads and lost writes.
-    pub(super) harms: [u64; 3],
+    harms: [u64; 3],
     /// The number of reads and of writes, including those that failed.
     pub requests: [u64; 2],
     /// How many of each failed, and how many succeeded later than the target.
@@ -78,6 +78,11 @@ impl Figures {
         ];
         let medians = [latency(&took[0], 500), latency(&took[1], 500)];
         Figures { columns, medians, harms, requests, missed }
+    }
+
+    /// Whether the harm of this column occurred: [`FAILED`], [`STALE`] or [`LOST`].
+    pub(super) fn has_observed(&self, column: usize) -> bool {
+        self.harms[column - FAILED] > 0
     }
 
     /// That of reads or of writes, whichever is worse. A measured one replaces the simulated one.

@@ -30,8 +30,10 @@ pub struct CellOutcome {
     pub tone: Tone,
     /// The same in a few words.
     pub text: String,
-    /// What else happened, or else the tail latency of the slower kind of request.
+    /// What else happened.
     pub detail: String,
+    /// The tail latency of reads and of writes. Empty if too few of both succeeded.
+    pub latency: String,
     /// The index in [`Tuning::trials`].
     pub trial: usize,
     /// An event that shows the first harm that the cell names, or else a request with that latency.
@@ -49,21 +51,51 @@ impl Tuning {
     }
 
     /// The percentile of the grid, for the slower kind of request.
-    pub(super) fn tail(&self, trial: &Trial) -> Option<u64> {
+    fn tail(&self, trial: &Trial) -> Option<u64> {
         (0..2).filter_map(|kind| self.percentile(trial, kind, self.inputs.short_percentile())).max()
+    }
+
+    fn cell_latency(&self, trial: &Trial) -> String {
+        if self.tail(trial).is_none() {
+            return String::new();
+        }
+        let percentile = self.inputs.short_percentile();
+        format!("p{} {}", percentile / 10, self.latencies(trial, percentile))
+    }
+
+    /// A percentile of each kind of request that was simulated: "reads 12 ms, writes 15 ms".
+    pub(super) fn latencies(&self, trial: &Trial, percentile: u64) -> String {
+        let mut parts = Vec::new();
+        for (kind, name) in Tuning::kinds(trial) {
+            let measured = self.inputs.measured_p99(self.rows[trial.row], trial.scenario, kind);
+            let source = if measured.is_some() && percentile == 990 { " (measured)" } else { "" };
+            parts.push(match self.percentile(trial, kind, percentile) {
+                Some(micros) => {
+                    format!("{name} {}{source}", figures::millis(micros as f64 / 1_000.0))
+                }
+                None if trial.result.of(KINDS[kind]).total() == 0 => format!("all {name} fail"),
+                None => format!("too few {name}"),
+            });
+        }
+        parts.join(", ")
     }
 
     pub(super) fn outcome(&self, row: usize, scenario: Scenario) -> Option<CellOutcome> {
         let index = self.trials.iter().rposition(|it| (it.row, it.scenario) == (row, scenario))?;
         let (trial, it, inputs) = (&self.trials[index], self.rows[row], &self.inputs);
         let (harms, columns) = (it.harms(scenario, inputs), &trial.figures.columns);
+        let losses = match columns[LOST].value {
+            Some(_) => format!("{} of writes lost", columns[LOST].text),
+            // No write succeeded during the failure, but earlier ones can be lost.
+            None => "Loses writes".into(),
+        };
         let mut observed = Vec::new();
         for (column, tone, text) in [
-            (LOST, Tone::Lost, "Loses writes".into()),
+            (LOST, Tone::Lost, losses),
             (FAILED, Tone::Failed, format!("{} fail", columns[FAILED].text)),
             (STALE, Tone::Stale, format!("{} stale", columns[STALE].text)),
         ] {
-            if trial.figures.harms[column - FAILED] > 0 {
+            if trial.figures.has_observed(column) {
                 observed.push((tone, text));
             }
         }
@@ -84,15 +116,15 @@ impl Tuning {
             }
             _ => (Tone::Holds, "OK".into()),
         });
-        let percentile = inputs.short_percentile();
-        let detail =
-            match (observed.get(1), remote.filter(|_| observed.is_empty() && tone != Tone::Slow)) {
-                (Some((_, text)), _) => text.clone(),
-                (None, Some((_, stale))) => stale + " across DCs",
-                (None, None) => self.tail(trial).map_or_else(String::new, |micros| {
-                    format!("p{} {}", percentile / 10, figures::millis(micros as f64 / 1_000.0))
-                }),
-            };
-        Some(CellOutcome { tone, text, detail, trial: index, example: trial.example })
+        let mut others: Vec<String> = observed.into_iter().skip(1).map(|it| it.1).collect();
+        others.extend(remote.map(|(_, stale)| stale + " across DCs"));
+        Some(CellOutcome {
+            tone,
+            text,
+            detail: others.join(", "),
+            latency: self.cell_latency(trial),
+            trial: index,
+            example: trial.example,
+        })
     }
 }

@@ -297,8 +297,9 @@ fn each_cell_has_a_run_that_shows_its_subject() {
                     _ if matches!(outcome.tone, Tone::Possible | Tone::Slow) => outcome.tone,
                     _ => Tone::Holds,
                 };
-                let subject =
-                    if outcome.detail.contains("across") { Tone::Stale } else { outcome.tone };
+                let has_worse = matches!(outcome.tone, Tone::Lost | Tone::Failed);
+                let is_remote = outcome.detail.contains("across") && !has_worse;
+                let subject = if is_remote { Tone::Stale } else { outcome.tone };
                 assert_eq!(shown, subject, "{text}, {}: {outcome:?}", pick.configuration);
                 tones.push(shown);
             }

@@ -153,7 +153,8 @@ fn a_latency_just_above_the_target_is_not_called_ok() {
         advice.picks[0].outcomes[0].clone().expect("a cell")
     };
     let cell = healthy(300.0);
-    let millis: f64 = cell.detail.split(' ').nth(1).unwrap().parse().unwrap();
+    let numbers = cell.latency.split(' ').filter_map(|word| word.parse().ok());
+    let millis = numbers.fold(0.0, f64::max);
 
     assert_eq!(cell.text, "OK");
     assert_eq!(healthy(millis - 0.1).text, "May be too slow");

@@ -138,7 +138,10 @@ fn grid(advice: &Advice, tuning: &Rc<RefCell<Tuning>>, opener: &Opener) -> Html 
             }
         };
         html! {
-            <td><button type="button" {class} {onclick}><b>{ &outcome.text }</b>{ " " }<small>{ &outcome.detail }</small></button></td>
+            <td><button type="button" {class} {onclick}>
+                <span><b>{ &outcome.text }</b>if !outcome.detail.is_empty() { { ", " }{ &outcome.detail } }</span>
+                { " " }<small>{ &outcome.latency }</small>
+            </button></td>
         }
     };
     html! {

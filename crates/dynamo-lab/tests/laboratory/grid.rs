@@ -1,0 +1,47 @@
+//! Cards and cells agree with the figures behind them.
+
+use dynamo_lab::tune::{Depth, Role, Tone};
+
+use super::advice::advice;
+use super::tune::tuned;
+
+const CASSANDRA: &str = "system=cassandra&reads=90&percentile=95";
+const SITE_LOST: &str = "nodes=9&data-centres=3&failure=data-centre-lost";
+
+#[test]
+fn a_cell_with_lost_writes_gives_their_rate() {
+    let tuning = tuned(&format!("{CASSANDRA}&{SITE_LOST}&target=150"), 2, Depth::Advice);
+    let advice = tuning.advice().expect("advice");
+    let cell = advice.picks[0].outcomes.last().and_then(Option::as_ref).expect("a cell");
+    let [.., stale, lost] = &tuning.trials()[cell.trial].figures.columns;
+
+    assert_eq!(cell.text, format!("{} of writes lost", lost.text));
+    assert_eq!(cell.detail, format!("{} stale", stale.text));
+}
+
+#[test]
+fn a_cell_gives_the_latency_of_reads_and_of_writes() {
+    let tuning = tuned("system=cassandra&nodes=3&percentile=95", 1, Depth::Advice);
+    for pick in tuning.advice().expect("advice").picks {
+        let cell = pick.outcomes[0].as_ref().expect("a cell");
+        let [reads, writes, ..] = &tuning.trials()[cell.trial].figures.columns;
+        assert_eq!(cell.latency, format!("p95 reads {}, writes {}", reads.text, writes.text));
+    }
+}
+
+#[test]
+fn a_card_names_a_slow_node_if_its_cell_has_failed_requests() {
+    let text = "system=cassandra&reads=90&percentile=99&nodes=6&failure=one-down&target=40";
+    let advice = tuned(text, 6, Depth::Grid).advice().expect("advice");
+    let slow = advice.failures.iter().position(|it| *it == "Slow node").expect("a row");
+    let recommended = &advice.picks[0];
+
+    assert_eq!(recommended.outcomes[slow].as_ref().expect("a cell").tone, Tone::Failed);
+    let weaknesses: Vec<&str> = recommended.weaknesses.iter().map(|it| it.0.as_str()).collect();
+    for expected in [
+        "Requests can fail with a slow node, with two nodes down or in a partition.",
+        "Misses the latency target with a slow node.",
+    ] {
+        assert!(weaknesses.contains(&expected), "{weaknesses:?}");
+    }
+}
