@@ -89,8 +89,12 @@ impl Tuning {
 
     /// The share of requests that wait for a distant data centre.
     fn wan(&self, it: Configuration) -> u32 {
-        let crosses =
-            |quorum| u8::from(it.crosses_wan(quorum, &self.inputs) && !self.inputs.has_racks());
+        if self.inputs.has_racks() { 0 } else { self.remote_share(it) }
+    }
+
+    /// The share of requests that wait for another site, however near.
+    fn remote_share(&self, it: Configuration) -> u32 {
+        let crosses = |quorum| u8::from(it.crosses_wan(quorum, &self.inputs));
         self.weighted(crosses(it.r), crosses(it.w))
     }
 
@@ -151,6 +155,21 @@ impl Tuning {
         self.best(&|_, it| Some([it.unmet(&self.inputs).0.into(), 0, 0, 0])).unwrap_or(0)
     }
 
+    /// The advice if no row does better than `safest`. Where that misses the target, a row that
+    /// waits less for other sites is closer to it, and both are shown.
+    fn closest(&self, safest: usize) -> Vec<(usize, Role)> {
+        let unmet = self.unmet(safest);
+        let nearest = self.best(&|row, configuration| {
+            (self.unmet(row) == unmet).then(|| [self.remote_share(configuration), 0, 0, 0])
+        });
+        match nearest {
+            Some(nearest) if nearest != safest && unmet.has(Requirement::Target) => {
+                Vec::from([(nearest, Role::Closest), (safest, Role::Safer)])
+            }
+            _ => Vec::from([(safest, Role::Closest)]),
+        }
+    }
+
     /// The rows of the advice: at most three.
     pub(super) fn picks(&self) -> Vec<(usize, Role)> {
         let inputs = &self.inputs;
@@ -169,7 +188,7 @@ impl Tuning {
             });
             return match other.filter(|other| service(*other) < service(first)) {
                 Some(other) => Vec::from([(first, Role::KeepsData), (other, Role::KeepsServing)]),
-                None => Vec::from([(first, Role::Closest)]),
+                None => self.closest(first),
             };
         }
         let mut picks = Vec::from([(first, Role::Recommended)]);

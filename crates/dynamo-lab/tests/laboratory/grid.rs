@@ -45,3 +45,15 @@ fn a_card_names_a_slow_node_if_its_cell_has_failed_requests() {
         assert!(weaknesses.contains(&expected), "{weaknesses:?}");
     }
 }
+
+#[test]
+fn the_closest_waits_least_and_the_safer_one_stands_beside_it() {
+    let advice = advice(&format!("{CASSANDRA}&{SITE_LOST}&target=50"), 1);
+    let [closest, safer] = &advice.picks[..] else { panic!("{:?}", advice.picks) };
+
+    assert_eq!([closest.role, safer.role], [Role::Closest, Role::Safer]);
+    assert_eq!(closest.configuration.to_string(), "N=9 R=2 W=2 local-quorum");
+    assert_eq!(safer.configuration.to_string(), "N=9 R=5 W=5 strict");
+    assert!(closest.weaknesses.iter().any(|it| it.0.contains("can lose the latest writes")));
+    assert!(safer.weaknesses.iter().any(|it| it.0.contains("wait for another data centre")));
+}
