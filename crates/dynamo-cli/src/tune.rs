@@ -63,6 +63,10 @@ pub struct Arguments {
     /// The percentile at which the target applies: 95, 99 or 99.9 [default: 99.9]
     #[arg(long, value_name = "PERCENTILE")]
     percentile: Option<String>,
+    /// A configuration of your own to compare, such as 3/1/1, 3/2/2/sloppy, 6/2/2/local or
+    /// 3/ONE/QUORUM; up to four times
+    #[arg(long, value_name = "N/R/W")]
+    candidate: Vec<String>,
     /// Runs for each row [default: enough for the percentile, if reads and writes are each at least 5%]
     #[arg(long, value_name = "COUNT", value_parser = clap::value_parser!(u64).range(1..=1_000_000))]
     runs: Option<u64>,
@@ -105,7 +109,8 @@ impl Arguments {
             (TuneInput::WriteP99, &self.write_p99),
         ];
         let given = options.iter().filter_map(|(input, text)| Some((*input, text.as_deref()?)));
-        Inputs::read(&given.collect::<Vec<_>>())
+        let candidates = self.candidate.iter().map(|text| (TuneInput::Candidates, text.as_str()));
+        Inputs::read(&given.chain(candidates).collect::<Vec<_>>())
             .map_err(|(input, error)| format!("--{}: {error}", input.name()))
     }
 }

@@ -8,6 +8,7 @@
 //! ```
 
 mod advice;
+mod candidates;
 mod choice;
 mod configuration;
 mod figures;
@@ -94,7 +95,10 @@ pub struct Row<'a> {
 pub struct Tuning {
     inputs: Inputs,
     timing: Timing,
+    /// The Laboratory's own configurations, and then the user's candidates.
     rows: Vec<Configuration>,
+    /// How many rows are the Laboratory's own. Only those can be advised.
+    own_rows: usize,
     /// The runs of a full trial.
     pub runs: u64,
     /// The seed of the first run of each trial.
@@ -107,13 +111,17 @@ pub struct Tuning {
 impl Tuning {
     /// Fits the model to the inputs. Nothing is simulated yet.
     pub fn new(inputs: Inputs) -> Tuning {
-        let (timing, rows) = (Timing::of(&inputs), configuration::sensible(&inputs));
+        let timing = Timing::of(&inputs);
+        let mut rows = configuration::sensible(&inputs);
+        let own_rows = rows.len();
+        rows.extend(inputs.candidates());
         let runs = Traffic::new(&inputs, timing, inputs.scenario)
             .runs(samples_needed(inputs.percentile).max(2_000), RAREST);
         Tuning {
             inputs,
             timing,
             rows,
+            own_rows,
             runs,
             first_seed: 0,
             trials: Vec::new(),
@@ -156,33 +164,38 @@ impl Tuning {
 
     /// The trials that are needed next, and whether they are full ones.
     fn missing(&self, depth: Depth) -> (Vec<(usize, Scenario)>, bool) {
-        let (picks, chosen) = (self.picks(), self.inputs.scenario);
-        let (mut undecided, mut short, mut grid, mut rest) =
-            (Vec::new(), Vec::new(), Vec::new(), Vec::new());
-        for row in 0..self.rows.len() {
-            let is_picked = picks.iter().any(|it| it.0 == row);
-            if !self.has_full_trial(row) {
-                if is_picked { &mut undecided } else { &mut rest }.push((row, chosen));
-            }
-            if self.trial(row, chosen).is_none() {
-                short.push((row, chosen));
-            }
-            for scenario in self.inputs.failures().filter(|_| is_picked) {
-                if scenario != chosen && self.trial(row, scenario).is_none() {
-                    grid.push((row, scenario));
-                }
-            }
-        }
+        let chosen = self.inputs.scenario;
+        let picks = self.picks();
+        let is_picked = |row| picks.iter().any(|it| it.0 == row);
+        let lacks_full_trial = |row| !self.has_full_trial(row);
+        let under_chosen = |rows: std::ops::Range<usize>, is_needed: &dyn Fn(usize) -> bool| {
+            Vec::from_iter(rows.filter(|row| is_needed(*row)).map(|row| (row, chosen)))
+        };
+
+        let undecided =
+            under_chosen(0..self.own_rows, &|row| is_picked(row) && lacks_full_trial(row));
         if !undecided.is_empty() {
             // After a miss, a short trial of all rows finds the ones that are worth a full trial.
+            let short = under_chosen(0..self.own_rows, &|row| self.trial(row, chosen).is_none());
             let screens =
                 short.len() > undecided.len() && self.misses_target(self.leader_by_arithmetic());
             return if screens { (short, false) } else { (undecided, true) };
         }
-        match depth {
-            Depth::Advice => grid.clear(),
-            Depth::All if !rest.is_empty() => return (rest, true),
-            _ => {}
+
+        let candidates = self.candidate_rows(&picks);
+        let full = under_chosen(0..self.rows.len(), &|row| {
+            let is_listed = depth == Depth::All && row < self.own_rows;
+            (is_listed || candidates.contains(&row)) && lacks_full_trial(row)
+        });
+        if !full.is_empty() || depth == Depth::Advice {
+            return (full, true);
+        }
+
+        let mut grid = Vec::new();
+        for row in (0..self.rows.len()).filter(|row| is_picked(*row) || candidates.contains(row)) {
+            for scenario in self.inputs.failures().filter(|it| self.trial(row, *it).is_none()) {
+                grid.push((row, scenario));
+            }
         }
         (grid, false)
     }
@@ -242,6 +255,11 @@ impl Tuning {
             let verdict = self.verdict(trial, role);
             Some(Row { configuration, trial, verdict, unmet, remark, rank })
         };
-        self.rows.iter().enumerate().filter_map(row).collect()
+        let own = &self.rows[..self.own_rows];
+        let is_listed = |(row, configuration): &(usize, &Configuration)| {
+            *row < own.len()
+                || self.inputs.candidates.contains(configuration) && !own.contains(configuration)
+        };
+        self.rows.iter().enumerate().filter(is_listed).filter_map(row).collect()
     }
 }

@@ -2,6 +2,8 @@
 
 #[path = "laboratory/advice.rs"]
 mod advice;
+#[path = "laboratory/candidates.rs"]
+mod candidates;
 #[path = "laboratory/grid.rs"]
 mod grid;
 #[path = "laboratory/systems.rs"]

@@ -7,7 +7,7 @@ use dynamo_lab::tune::{Advice, CellOutcome, Figure, Figures, TuneInput, Tuning};
 /// The conclusion, each configuration with its weaknesses, and the conditions.
 pub fn choice(advice: &Advice) -> String {
     let mut text = format!("{}. {}\n", advice.headline, advice.reason);
-    for pick in &advice.picks {
+    for pick in advice.columns() {
         let (title, configuration) = (pick.role.title(), pick.configuration);
         text += &format!("\n{title}: {configuration}\n  {}\n  {}\n", pick.terms, pick.latency);
         for (weakness, breaks_a_requirement) in &pick.weaknesses {
@@ -45,12 +45,12 @@ pub fn text(tuning: &Tuning, advice: &Advice, has_all: bool) -> String {
 }
 
 fn grid(advice: &Advice) -> String {
-    let names = advice.picks.iter().map(|it| it.configuration.to_string());
+    let names = advice.columns().map(|it| it.configuration.to_string());
     let mut lines = vec![once(String::new()).chain(names).collect()];
     for (index, failure) in advice.failures.iter().enumerate() {
         let mut harms = vec![failure.to_string()];
         let mut latencies = vec![String::new()];
-        for pick in &advice.picks {
+        for pick in advice.columns() {
             let outcome = pick.outcomes[index].as_ref();
             harms.push(outcome.map(harms_text).unwrap_or_default());
             latencies.push(outcome.map(|it| it.latency.clone()).unwrap_or_default());

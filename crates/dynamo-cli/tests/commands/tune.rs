@@ -41,6 +41,20 @@ fn it_prints_the_advice_and_the_grid_and_all_configurations_only_on_request() {
 }
 
 #[test]
+fn a_candidate_gets_a_card_a_column_and_a_place_in_the_link() {
+    let (code, output, _) =
+        tune("--nodes 3 --percentile 95 --runs 1 --candidate 3/1/1 --candidate 2/1/1/sloppy");
+    assert!(code == 0 && output.starts_with("Choose N=3 R=2 W=2 strict."), "{output}");
+    for part in [
+        "\nYour candidate: N=3 R=1 W=1 strict\n",
+        "  N=2 R=1 W=1 sloppy\nHealthy ",
+        "&candidate=3/1/1,2/1/1/sloppy\n",
+    ] {
+        assert!(output.contains(part), "{part} in {output}");
+    }
+}
+
+#[test]
 fn too_few_runs_get_the_option_that_suffices() {
     let (_, output, _) = tune("--nodes 1 --reads 99% --percentile 95 --runs 1");
     assert!(output.contains("For enough samples, add --runs 35."), "{output}");
@@ -64,13 +78,14 @@ fn impossible_input_names_the_option_and_what_to_enter() {
         ("--system mongodb", "--system: Enter dynamo, riak, cassandra or scylladb."),
         ("--disk 1s", "--disk: Enter a time from 0.001 to 100 ms."),
         ("--p99 1,500", "--p99: “1,500” is ambiguous."),
-        ("--p50 2 --p99 9 --measured-at 3/4/2", "--measured-at: Enter N/R/W such as"),
+        ("--p50 2 --p99 9 --measured-at 3/4/2", "--measured-at: R cannot exceed N. Enter 1 to 3"),
         ("--p50 2 --p99 9 --measured-at 7/4/4", "--measured-at: 7 replicas need as many nodes."),
         (
             "--p50 2 --p99 9 --measured-at 3/2/2 --data-centres 3",
             "waits 80 ms for another data centre",
         ),
         ("--p50 2 --p99 9 --measured-at 3/LOCAL_QUORUM/EACH_QUORUM", "EACH_QUORUM is not modelled"),
+        ("--candidate 3/1", "--candidate: “3/1”: Enter N/R/W such as 3/2/2,"),
         ("--write-p50 2", "--write-p99: Enter both"),
         ("--write-p50 2 --write-p99 3", "--measured-at: Enter the N/R/W at which"),
     ] {

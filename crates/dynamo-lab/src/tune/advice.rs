@@ -23,6 +23,8 @@ pub struct Advice {
     pub is_tie: bool,
     /// The recommendation and its alternatives, or the two sides of a trade-off.
     pub picks: Vec<Pick>,
+    /// The user's candidates that are not among the picks.
+    pub candidates: Vec<Pick>,
     /// The failures of the grid.
     pub failures: Vec<&'static str>,
     /// What the model does differently from a real system.
@@ -31,7 +33,14 @@ pub struct Advice {
     pub conditions: Vec<&'static str>,
 }
 
-/// A configuration of the advice.
+impl Advice {
+    /// The configurations of the grid.
+    pub fn columns(&self) -> impl Iterator<Item = &Pick> {
+        self.picks.iter().chain(&self.candidates)
+    }
+}
+
+/// A configuration of the advice, or a candidate.
 #[derive(Clone, Debug)]
 pub struct Pick {
     /// N, R, W and the quorum mode.
@@ -40,7 +49,7 @@ pub struct Pick {
     pub role: Role,
     /// The same in the terms of the chosen system.
     pub terms: String,
-    /// Its latency at the target percentile, under the chosen failure.
+    /// Its latency at the target percentile, under the chosen failure. Empty until it is simulated.
     pub latency: String,
     /// The requirements that it does not meet.
     pub unmet: Requirements,
@@ -81,24 +90,18 @@ impl Tuning {
     /// The advice, once its configurations have been simulated under the chosen failure.
     pub fn advice(&self) -> Option<Advice> {
         let inputs = &self.inputs;
-        let (mut picks, mut trials) = (Vec::new(), Vec::new());
-        for (row, role) in self.picks() {
-            let trial = self.trial(row, inputs.scenario).filter(|it| it.is_full)?;
-            let (configuration, unmet) = (self.rows[row], self.unmet(row));
-            picks.push(Pick {
-                configuration,
-                role,
-                terms: configuration.terms(inputs),
-                latency: String::new(),
-                unmet,
-                weaknesses: self.weaknesses(row),
-                outcomes: inputs.failures().map(|it| self.outcome(row, it)).collect(),
-            });
-            trials.push(trial);
+        let picked = self.picks();
+        let mut trials = Vec::new();
+        for (row, _) in &picked {
+            trials.push(self.trial(*row, inputs.scenario).filter(|it| it.is_full)?);
         }
-        let percentile = self.common_percentile(&trials);
-        for (pick, trial) in picks.iter_mut().zip(&trials) {
-            pick.latency = self.latency(trial, percentile);
+        let mut picks = Vec::new();
+        for &(row, role) in &picked {
+            picks.push(self.pick(row, role, &trials));
+        }
+        let mut candidates = Vec::new();
+        for row in self.candidate_rows(&picked) {
+            candidates.push(self.pick(row, Role::Candidate, &trials));
         }
         let (headline, mut reason) = self.conclusion(&picks, trials[0]);
         let deciding = if picks[0].role == Role::KeepsData { 2 } else { 1 };
@@ -122,9 +125,37 @@ impl Tuning {
             is_tie = true;
         }
         let failures = inputs.failures().map(Scenario::label).collect();
-        let (differences, conditions) =
-            (systems::differences(inputs), systems::conditions(inputs, &picks));
-        Some(Advice { headline, reason, is_tie, picks, failures, differences, conditions })
+        let mut advice = Advice {
+            headline,
+            reason,
+            is_tie,
+            picks,
+            candidates,
+            failures,
+            differences: systems::differences(inputs),
+            conditions: Vec::new(),
+        };
+        advice.conditions = systems::conditions(inputs, &advice);
+        Some(advice)
+    }
+
+    /// Its latency is at a percentile for which the `advised` trials have enough samples, too.
+    fn pick(&self, row: usize, role: Role, advised: &[&Trial]) -> Pick {
+        let inputs = &self.inputs;
+        let configuration = self.rows[row];
+        let latency = self.trial(row, inputs.scenario).map(|trial| {
+            let percentile = self.common_percentile(advised).min(self.common_percentile(&[trial]));
+            self.latency(trial, percentile)
+        });
+        Pick {
+            configuration,
+            role,
+            terms: configuration.terms(inputs),
+            latency: latency.unwrap_or_default(),
+            unmet: self.unmet(row),
+            weaknesses: self.weaknesses(row),
+            outcomes: inputs.failures().map(|it| self.outcome(row, it)).collect(),
+        }
     }
 
     /// The kinds of request that were simulated.

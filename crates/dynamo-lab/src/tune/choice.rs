@@ -29,6 +29,8 @@ pub enum Role {
     KeepsServing,
     /// Some requirement is out of reach for every configuration.
     Closest,
+    /// The user asked for it.
+    Candidate,
 }
 
 impl Role {
@@ -44,6 +46,7 @@ impl Role {
             Role::KeepsData => "Safety first",
             Role::KeepsServing => "Service first",
             Role::Closest => "Closest",
+            Role::Candidate => "Your candidate",
         }
     }
 }
@@ -138,7 +141,7 @@ impl Tuning {
     /// The advisable row with the lowest key, and then the lowest cost.
     fn best(&self, key: &dyn Fn(usize, Configuration) -> Option<Key>) -> Option<usize> {
         let mut best = None;
-        for (row, &it) in self.rows.iter().enumerate() {
+        for (row, &it) in self.rows[..self.own_rows].iter().enumerate() {
             let Some(key) = key(row, it).filter(|_| it.is_advisable(&self.inputs)) else {
                 continue;
             };

@@ -17,6 +17,16 @@ pub struct Configuration {
 }
 
 impl Configuration {
+    /// As links and options write it, such as `3/2/2` or `6/2/2/local`.
+    pub fn text(self) -> String {
+        let mode = match self.mode {
+            Strictness::Local => "/local",
+            Strictness::Sloppy => "/sloppy",
+            _ => "",
+        };
+        format!("{}/{}/{}{mode}", self.n, self.r, self.w)
+    }
+
     pub(super) fn values(self) -> Vec<(String, String)> {
         let Configuration { n, r, w, mode } = self;
         let values: [(_, &dyn fmt::Display); 4] =

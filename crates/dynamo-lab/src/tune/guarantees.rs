@@ -103,6 +103,9 @@ impl Configuration {
     /// then responds "not found".
     pub(super) fn hides_keys(self, scenario: Scenario, inputs: &Inputs) -> bool {
         let unreachable = match scenario {
+            Scenario::OneDown | Scenario::Returning | Scenario::LostDisk => 1,
+            // A second replica is in another data centre.
+            Scenario::DataCentreLost => 1,
             Scenario::TwoDown => 2,
             Scenario::Partition if inputs.data_centres > 1 => inputs.data_centres - 1,
             Scenario::Partition => inputs.nodes.div_ceil(2),

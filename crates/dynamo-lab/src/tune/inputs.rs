@@ -109,6 +109,7 @@ pub enum TuneInput {
     MeasuredAt,
     WriteMedian,
     WriteP99,
+    Candidates,
 }
 
 impl TuneInput {
@@ -129,6 +130,7 @@ impl TuneInput {
         (TuneInput::MeasuredAt, "measured-at", "At N/R/W"),
         (TuneInput::WriteMedian, "write-p50", "Write p50 (ms)"),
         (TuneInput::WriteP99, "write-p99", "Write p99 (ms)"),
+        (TuneInput::Candidates, "candidate", "Candidates"),
     ];
 
     /// Its name in links and options.
@@ -160,6 +162,8 @@ pub struct Inputs {
     pub(super) measured_at: Option<Configuration>,
     pub(super) write_median: Option<Duration>,
     pub(super) write_p99: Option<Duration>,
+    /// The user's own configurations, to compare with the advice.
+    pub(super) candidates: Vec<Configuration>,
 }
 
 impl Default for Inputs {
@@ -184,19 +188,20 @@ impl Default for Inputs {
             measured_at: None,
             write_median: None,
             write_p99: None,
+            candidates: Vec::new(),
         }
     }
 }
 
 impl Inputs {
     /// The defaults with these changes. A number without a unit is in milliseconds or percent.
+    /// Each text for the candidates adds to them.
     pub fn read(texts: &[(TuneInput, &str)]) -> Result<Inputs, (TuneInput, String)> {
         let mut inputs = Inputs::default();
-        // The measured configuration depends on the number of data centres.
+        // Configurations depend on the numbers of nodes and data centres.
+        let is_configuration = |it| matches!(it, TuneInput::MeasuredAt | TuneInput::Candidates);
         for is_late in [false, true] {
-            for (input, text) in
-                texts.iter().filter(|it| (it.0 == TuneInput::MeasuredAt) == is_late)
-            {
+            for (input, text) in texts.iter().filter(|it| is_configuration(it.0) == is_late) {
                 inputs.set(*input, text.trim()).map_err(|error| (*input, error))?;
             }
         }
@@ -231,12 +236,11 @@ impl Inputs {
             TuneInput::WriteMedian => self.write_median = optional()?,
             TuneInput::WriteP99 => self.write_p99 = optional()?,
             TuneInput::MeasuredAt if text.is_empty() => self.measured_at = None,
-            TuneInput::MeasuredAt => {
-                parse::check_levels(text)?;
-                self.measured_at = Some(parse::configuration(text, self).ok_or(
-                    "Enter N/R/W such as 3/2/2, 6/2/2/local or 3/QUORUM/ONE, with R and W at most N \
-                     and both local or neither.",
-                )?);
+            TuneInput::MeasuredAt => self.measured_at = Some(parse::configuration(text, self)?),
+            TuneInput::Candidates => {
+                for candidate in text.split(',').filter(|it| !it.is_empty()) {
+                    self.add_candidate(candidate.trim())?;
+                }
             }
             TuneInput::Require => {
                 self.required = parse::requirements(text).ok_or(
@@ -335,10 +339,7 @@ impl Inputs {
             let local = it.n.div_ceil(self.data_centres as u8);
             it.mode != Strictness::Local && quorum > local && median <= round_trip
         };
-        if u16::from(it.n) > self.nodes {
-            wrong(format!("{} replicas need as many nodes. Enter a lower N.", it.n))
-        } else if is_too_fast(it.r, self.median)
-            || writes.is_some_and(|median| is_too_fast(it.w, median))
+        if is_too_fast(it.r, self.median) || writes.is_some_and(|median| is_too_fast(it.w, median))
         {
             wrong(format!(
                 "This quorum waits {} ms for another data centre, which exceeds the measured median. \
@@ -390,10 +391,10 @@ impl Inputs {
             TuneInput::Require if self.required.is_empty() => "none".into(),
             TuneInput::Require => self.required.names(","),
             TuneInput::Disk => millis(self.disk),
-            TuneInput::MeasuredAt => self.measured_at.map_or_else(String::new, |it| {
-                let local = if it.mode == Strictness::Local { "/local" } else { "" };
-                format!("{}/{}/{}{local}", it.n, it.r, it.w)
-            }),
+            TuneInput::MeasuredAt => self.measured_at.map(Configuration::text).unwrap_or_default(),
+            TuneInput::Candidates => {
+                self.candidates.iter().map(|it| it.text()).collect::<Vec<_>>().join(",")
+            }
             TuneInput::WriteMedian => self.write_median.map(millis).unwrap_or_default(),
             TuneInput::WriteP99 => self.write_p99.map(millis).unwrap_or_default(),
         }

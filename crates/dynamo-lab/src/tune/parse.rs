@@ -5,6 +5,8 @@ use dynamo_sim::time::duration;
 
 use super::{Configuration, Inputs, Requirement, Requirements};
 
+const CONFIGURATION: &str = "Enter N/R/W such as 3/2/2, 3/1/1/sloppy, 6/2/2/local or 3/QUORUM/ONE.";
+
 /// Replaces a decimal comma. `1,500` could also be a thousands separator, so it is refused.
 pub(super) fn with_point(text: &str) -> Result<String, String> {
     let Some((whole, rest)) = text.split_once(',') else { return Ok(text.into()) };
@@ -41,42 +43,87 @@ pub(super) fn requirements(text: &str) -> Option<Requirements> {
     Some(all)
 }
 
-/// Refuses the consistency levels of Cassandra that the model lacks.
-pub(super) fn check_levels(text: &str) -> Result<(), String> {
-    let text = text.to_ascii_uppercase();
-    let is_missing = |it: &&str| matches!(*it, "EACH_QUORUM" | "ANY" | "SERIAL" | "LOCAL_SERIAL");
-    match text.split('/').map(str::trim).find(is_missing) {
-        Some(level) => Err(format!(
-            "{level} is not modelled. Enter latencies measured at ONE, TWO, THREE, QUORUM, ALL, \
-             LOCAL_ONE or LOCAL_QUORUM."
-        )),
-        None => Ok(()),
+/// The inverse of [`Configuration::text`]. It also reads Cassandra's `3/QUORUM/ONE`, whose first
+/// number is the RF of each data centre. In a single data centre, a local quorum is a strict one.
+pub(super) fn configuration(text: &str, inputs: &Inputs) -> Result<Configuration, String> {
+    let text = text.to_ascii_lowercase();
+    let parts: Vec<&str> = text.split('/').map(str::trim).collect();
+    let (n, r, w, mode) = match parts[..] {
+        [n, r, w] => (n, r, w, "strict"),
+        [n, r, w, mode] => (n, r, w, mode),
+        _ => return Err(CONFIGURATION.into()),
+    };
+    check_level(r)?;
+    check_level(w)?;
+    let centres = inputs.data_centres as u8;
+    let mode = quorum_mode(mode, [r, w], centres)?;
+    let n = replicas(n, r.starts_with(char::is_alphabetic), inputs)?;
+    let (counted, limit) = match mode {
+        Strictness::Local => ((n / centres).max(1), "the replicas in one data centre"),
+        _ => (n, "N"),
+    };
+    let count = |name: &str, level: &str| {
+        responses(level, counted).ok_or_else(|| {
+            format!("{name} cannot exceed {limit}. Enter 1 to {counted}, ONE, QUORUM or ALL.")
+        })
+    };
+    Ok(Configuration { n, r: count("R", r)?, w: count("W", w)?, mode })
+}
+
+/// Refuses the consistency levels of Cassandra that the model lacks, and words that are none.
+fn check_level(level: &str) -> Result<(), String> {
+    let problem = match level {
+        "each_quorum" | "any" | "serial" | "local_serial" => "is not modelled",
+        "" => return Err(CONFIGURATION.into()),
+        _ if level.parse::<u16>().is_ok_and(|count| count > 0) => return Ok(()),
+        _ if responses(level, u8::MAX).is_some() => return Ok(()),
+        _ => "is no value for R or W",
+    };
+    Err(format!(
+        "{} {problem}. Enter a number from 1, or ONE, TWO, THREE, QUORUM, ALL, LOCAL_ONE or \
+         LOCAL_QUORUM.",
+        level.to_ascii_uppercase()
+    ))
+}
+
+fn quorum_mode(name: &str, levels: [&str; 2], centres: u8) -> Result<Strictness, String> {
+    let [reads_locally, writes_locally] = levels.map(|it| it.starts_with("local_") && centres > 1);
+    if reads_locally != writes_locally {
+        return Err("Enter a local level for both R and W, or for neither.".into());
+    }
+    match name {
+        "strict" | "local" | "local-quorum" if reads_locally => Ok(Strictness::Local),
+        "local" | "local-quorum" if centres > 1 => Ok(Strictness::Local),
+        "strict" | "local" | "local-quorum" => Ok(Strictness::Strict),
+        "sloppy" if reads_locally => Err("A local quorum is not sloppy. Leave out /sloppy.".into()),
+        "sloppy" => Ok(Strictness::Sloppy),
+        _ => Err("After N/R/W, enter /strict, /sloppy, /local or nothing.".into()),
     }
 }
 
-/// `3/2/2` or `6/2/2/local`; or Cassandra's `3/QUORUM/ONE`, with the RF of each data centre.
-pub(super) fn configuration(text: &str, inputs: &Inputs) -> Option<Configuration> {
-    let text = text.to_ascii_lowercase();
-    let parts: Vec<&str> = text.split('/').map(str::trim).collect();
-    let ([n, r, w] | [n, r, w, "local"]) = parts[..] else { return None };
-    let (mut n, centres) = (n.parse::<u8>().ok()?, inputs.data_centres as u8);
-    if r.parse::<u8>().is_err() {
-        n = n.checked_mul(centres)?;
+fn replicas(text: &str, is_per_centre: bool, inputs: &Inputs) -> Result<u8, String> {
+    let count = text.parse::<u16>().ok().filter(|it| *it > 0).ok_or(CONFIGURATION)?;
+    let centres = if is_per_centre { inputs.data_centres } else { 1 };
+    let total = u32::from(count) * u32::from(centres);
+    if total > inputs.nodes.into() {
+        let name = if centres > 1 { "RF" } else { "N" };
+        let most = inputs.nodes / centres;
+        return Err(format!(
+            "{total} replicas need as many nodes. Enter an {name} of at most {most}."
+        ));
     }
-    let [r_local, w_local] = [r, w].map(|it| it.starts_with("local_") && centres > 1);
-    let is_local = r_local || parts.len() == 4 && centres > 1;
-    let mode = if is_local { Strictness::Local } else { Strictness::Strict };
-    let of = if is_local { n / centres } else { n };
-    let count = |level: &str| {
-        let count = match level.strip_prefix("local_").unwrap_or(level) {
-            "one" => 1,
-            "two" => 2,
-            "three" => 3,
-            "quorum" => of / 2 + 1,
-            "all" => of,
-            number => number.parse().ok()?,
-        };
-        (1..=of).contains(&count).then_some(count)
+    Ok(total as u8)
+}
+
+/// For how many of these replicas a number or a consistency level waits.
+fn responses(level: &str, replicas: u8) -> Option<u8> {
+    let count = match level {
+        "one" | "local_one" => 1,
+        "two" => 2,
+        "three" => 3,
+        "quorum" | "local_quorum" => replicas / 2 + 1,
+        "all" => replicas,
+        number => number.parse().ok()?,
     };
-    (r_local == w_local).then_some(Configuration { n, r: count(r)?, w: count(w)?, mode })
+    (1..=replicas).contains(&count).then_some(count)
 }

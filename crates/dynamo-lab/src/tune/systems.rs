@@ -2,8 +2,9 @@
 //! where the model differs from them. `docs/choosing.md` lists the sources.
 
 use dynamo_core::{Duration, Strictness};
+use dynamo_sim::english;
 
-use super::{Configuration, Inputs, Pick, System};
+use super::{Advice, Configuration, Inputs, System};
 
 /// ScyllaDB warns about a lower replication factor in any data centre.
 const MIN_RF: u8 = 3;
@@ -72,15 +73,29 @@ impl Configuration {
             // Riak has no local quorum; it replicates between separate clusters.
             return text + if is_local { ", one cluster per data centre" } else { "" };
         }
+        if mode == Strictness::Sloppy {
+            return "Cassandra has no sloppy quorum.".into();
+        }
+        if u16::from(n) % inputs.data_centres != 0 {
+            return format!(
+                "No RF per data centre gives {} in all.",
+                english::counted(n, "replica")
+            );
+        }
         let [read, write] = [r, w].map(|count| match count {
-            1 if is_local => "LOCAL_ONE",
-            _ if is_local => "LOCAL_QUORUM",
-            1 => "ONE",
-            _ if count == n => "ALL",
-            _ if count == n / 2 + 1 => "QUORUM",
-            // Other quorums are not among the rows.
-            _ => "TWO",
+            1 if is_local => Some("LOCAL_ONE"),
+            _ if is_local => (count == counted / 2 + 1).then_some("LOCAL_QUORUM"),
+            1 => Some("ONE"),
+            _ if count == n => Some("ALL"),
+            _ if count == n / 2 + 1 => Some("QUORUM"),
+            2 => Some("TWO"),
+            3 => Some("THREE"),
+            _ => None,
         });
+        let (Some(read), Some(write)) = (read, write) else {
+            let count = if read.is_none() { r } else { w };
+            return format!("Cassandra has no level for {count} of {counted} replicas.");
+        };
         let scope = match inputs.data_centres {
             1 => String::new(),
             racks if self.uses_racks(inputs) => format!(" in one data centre with {racks} racks"),
@@ -94,9 +109,10 @@ fn applicable(notes: &[(bool, &'static str)]) -> Vec<&'static str> {
     notes.iter().filter(|it| it.0).map(|it| it.1).collect()
 }
 
-/// What the real system needs to give the guarantees of these configurations.
-pub(super) fn conditions(inputs: &Inputs, picks: &[Pick]) -> Vec<&'static str> {
-    let any = |test: &dyn Fn(Configuration) -> bool| picks.iter().any(|it| test(it.configuration));
+/// What the real system needs to give the guarantees of the configurations in the grid.
+pub(super) fn conditions(inputs: &Inputs, advice: &Advice) -> Vec<&'static str> {
+    let any =
+        |test: &dyn Fn(Configuration) -> bool| advice.columns().any(|it| test(it.configuration));
     let is_cassandra = inputs.system == System::Cassandra;
     applicable(&[
         (

@@ -15,11 +15,15 @@ pub fn inputs(text: &str) -> Inputs {
 pub fn tuned_from(text: &str, first_seed: u64, runs: u64, depth: Depth) -> Tuning {
     let mut tuning = Tuning::new(inputs(text));
     (tuning.first_seed, tuning.runs) = (first_seed, runs);
+    simulate(&mut tuning, depth);
+    tuning
+}
+
+pub fn simulate(tuning: &mut Tuning, depth: Depth) {
     while let Some((mut study, end)) = tuning.next(depth) {
         study.step(u32::MAX, end);
         tuning.add(&study);
     }
-    tuning
 }
 
 pub fn tuned(text: &str, runs: u64, depth: Depth) -> Tuning {
