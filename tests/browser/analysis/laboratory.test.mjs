@@ -115,6 +115,24 @@ journey("the inputs of the advice are checked, and travel in a link", { hash: "#
   assert.equal(await other.getByLabel("Nodes", { exact: true }).inputValue(), "5");
 });
 
+journey("a candidate gets a column, survives a reload, and can be removed", { hash: "#tune&nodes=2&percentile=95", ...SLOW }, async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 641 });
+  await finished(page);
+  const status = await said(page).boundingBox();
+  assert.ok(status.y + status.height < 320, "the progress is at the top of the form");
+  const column = grid(page).getByRole("columnheader", { name: "Your candidate N=1 R=1 W=1 sloppy" });
+  await page.getByLabel("N of the candidate").selectOption("1");
+  await page.getByLabel("Quorum of the candidate").selectOption("Sloppy");
+  await press(page, "Add a candidate");
+  await column.waitFor();
+  await press(page, "Copy link");
+  assert.match(await page.getByLabel("Link with these inputs").inputValue(), /&candidate=1\/1\/1\/sloppy$/);
+  await page.reload();
+  await column.waitFor(SLOW);
+  await press(page, "Remove 1/1/1/sloppy");
+  await column.waitFor({ state: "detached" });
+});
+
 journey("a built-in question can use the current cluster", SLOW, async ({ page }) => {
   await page.evaluate(() => dynamo.open("dynamo 1\nsetup nodes=2 n=2 latency=constant-5ms\n"));
   await tool(page, "Laboratory");

@@ -277,6 +277,16 @@ impl Inputs {
         Ok(())
     }
 
+    /// The number of nodes.
+    pub fn nodes(&self) -> u8 {
+        self.nodes as u8
+    }
+
+    /// The number of data centres.
+    pub fn data_centres(&self) -> u8 {
+        self.data_centres as u8
+    }
+
     /// Whether the user has stated this requirement.
     pub(super) fn requires(&self, requirement: Requirement) -> bool {
         let is_everywhere = self.required.has(Requirement::FreshEverywhere);

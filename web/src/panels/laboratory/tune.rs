@@ -2,6 +2,7 @@
 //! link or opens an example run.
 
 mod answer;
+mod candidates;
 mod form;
 mod table;
 
@@ -9,7 +10,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use dynamo_lab::study::Sweep;
-use dynamo_lab::tune::{Depth, Inputs, TuneInput, Tuning};
+use dynamo_lab::tune::{Configuration, Depth, Inputs, TuneInput, Tuning};
 use dynamo_session::shown::Shown;
 use dynamo_sim::script::half_width;
 
@@ -119,6 +120,9 @@ impl State {
     fn validate(&mut self) -> Option<Inputs> {
         let inputs = self.read();
         self.error = inputs.as_ref().err().cloned();
+        if let Some((TuneInput::Candidates, error)) = &mut self.error {
+            *error += " Or remove this candidate above the grid.";
+        }
         self.is_unfolded |= inputs.is_err();
         inputs.inspect_err(|(input, _)| focus(&id(*input))).ok()
     }
@@ -155,6 +159,36 @@ impl State {
         (self.is_pinned, self.is_going, self.error, self.link) = (true, false, None, None);
     }
 
+    /// Returns why the candidate was refused. Other inputs that are wrong show their own error.
+    fn add_candidate(&mut self, text: &str) -> Option<String> {
+        let inputs = self.validate()?;
+        if !self.is_current() {
+            self.start(&inputs);
+        }
+        let added = self.tuning.as_ref()?.borrow_mut().add_candidate(text);
+        if added.is_ok() {
+            self.follow_candidates();
+        }
+        added.err()
+    }
+
+    fn remove_candidate(&mut self, candidate: Configuration) {
+        if let Some(tuning) = &self.tuning {
+            tuning.borrow_mut().remove_candidate(candidate);
+        }
+        self.follow_candidates();
+    }
+
+    /// Copies the answer's candidates into the form, and simulates the new ones.
+    fn follow_candidates(&mut self) {
+        let Some(tuning) = &self.tuning else { return };
+        let text = tuning.borrow().inputs().text(TuneInput::Candidates);
+        self.edit(TuneInput::Candidates, text);
+        if self.is_current() {
+            self.advance();
+        }
+    }
+
     /// Starts with the inputs in the address, if it has any.
     fn follow_link(&mut self) -> bool {
         let Some(Ok(inputs)) = Inputs::from_fragment(&location::hash()) else { return false };
@@ -181,6 +215,20 @@ impl Store {
     fn callback<T: 'static>(&self, change: fn(&mut State)) -> Callback<T> {
         let store = self.clone();
         Callback::from(move |_| store.change(change))
+    }
+
+    fn on_add(&self) -> Callback<String, Option<String>> {
+        let store = self.clone();
+        Callback::from(move |text: String| {
+            let error = store.0.borrow_mut().add_candidate(&text);
+            store.1.force_update();
+            error
+        })
+    }
+
+    fn on_remove(&self) -> Callback<Configuration> {
+        let store = self.clone();
+        Callback::from(move |candidate| store.change(|it| it.remove_candidate(candidate)))
     }
 
     fn copy_link(&self) {
@@ -245,15 +293,17 @@ pub(crate) fn Tune(props: &TuneProps) -> Html {
     html! {
         <>
             <form class="form tune" onsubmit={on_submit(move || submit.emit(()))}>
+                <div class="tune-run">
+                    <button type="submit" class={classes!("button", (!is_current).then_some("is-main"))}>{ label }</button>
+                    <div>{ progress }</div>
+                </div>
                 { form::fields(&state, &store) }
                 if let Some((_, error)) = &state.error { <p id="tune-error" class="error" role="alert">{ error }</p> }
                 <div class="actions">
-                    <button type="submit" class={classes!("button", (!is_current).then_some("is-main"))}>{ label }</button>
                     { tag::button("button", "Copy link", move |_| copy.copy_link()) }
                     if state.is_pinned {
                         { tag::button("link hint", USE_CLUSTER, store.callback(|it| it.is_pinned = false)) }
                     }
-                    { progress }
                 </div>
                 if let Some((link, is_copied)) = &state.link {
                     <div class="entry">
@@ -265,6 +315,7 @@ pub(crate) fn Tune(props: &TuneProps) -> Html {
             if let Some(tuning) = &state.tuning {
                 <div class={classes!("advice", (!is_current).then_some("is-outdated"))}>
                     <Answer {tuning} trials={tuning.borrow().trials().len()} has_all={state.has_all}
+                        inputs={tuning.borrow().inputs().clone()} on_add={store.on_add()} on_remove={store.on_remove()}
                         on_update={(!is_current).then(|| store.callback(State::submit))}
                         on_all={store.callback(State::toggle_all)} on_open={store.callback(|it| it.is_pinned = true)} />
                 </div>

@@ -3,8 +3,9 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use dynamo_lab::tune::{Advice, Pick, Role, Tone, Tuning};
+use dynamo_lab::tune::{Advice, Configuration, Inputs, Pick, Role, Tone, Tuning};
 
+use super::candidates::Candidates;
 use super::table::table;
 use crate::kit::prelude::*;
 use crate::kit::tag;
@@ -17,6 +18,11 @@ pub(crate) struct AnswerProps {
     pub tuning: Rc<RefCell<Tuning>>,
     /// How many trials are finished.
     pub trials: usize,
+    /// What it is for. The candidates change without a new `tuning`.
+    pub inputs: Inputs,
+    /// As in [`Candidates`].
+    pub on_add: Callback<String, Option<String>>,
+    pub on_remove: Callback<Configuration>,
     /// Whether the table of all configurations is open.
     pub has_all: bool,
     /// Called to open or close it.
@@ -32,6 +38,7 @@ impl PartialEq for AnswerProps {
     fn eq(&self, other: &Self) -> bool {
         Rc::ptr_eq(&self.tuning, &other.tuning)
             && (self.trials, self.has_all) == (other.trials, other.has_all)
+            && self.inputs == other.inputs
             && self.on_update.is_some() == other.on_update.is_some()
     }
 }
@@ -52,9 +59,14 @@ pub(crate) fn Answer(props: &AnswerProps) -> Html {
         <>
             { props.on_update.clone().map_or_else(|| verdict(advice.as_ref()), outdated) }
             <div class="advice-details">
-                <div class="advice-picks">{ advice.as_ref().map(picks) }</div>
-                if let Some(advice) = &advice { { grid(advice, &props.tuning, &opener) } }
                 if let Some(advice) = &advice {
+                    { cards(&advice.picks) }
+                    <div class="advice-comparison">
+                        <Candidates inputs={props.inputs.clone()} on_add={&props.on_add} on_remove={&props.on_remove} />
+                        { grid(advice, &props.tuning, &opener) }
+                    </div>
+                    // Below the controls that add them, so that those stay in place.
+                    if !advice.candidates.is_empty() { { cards(&advice.candidates) } }
                     <div class="advice-more">
                         { tag::fold("Conditions and method", html! {
                             <>
@@ -79,7 +91,7 @@ fn verdict(advice: Option<&Advice>) -> Html {
             if let Some(advice) = advice {
                 <b>{ &advice.headline }{ ". " }</b>{ &advice.reason }
             } else {
-                { "Simulating the candidates…" }
+                { "Simulating the configurations…" }
             }
         </p>
     }
@@ -99,7 +111,7 @@ fn note(title: &'static str, sentences: &[&str]) -> Option<Html> {
     (!sentences.is_empty()).then(|| html! { <p><b>{ title }</b>{ sentences.join(" ") }</p> })
 }
 
-fn picks(advice: &Advice) -> Html {
+fn cards(picks: &[Pick]) -> Html {
     let card = |pick: &Pick| {
         let is_winner = pick.role == Role::Recommended;
         html! {
@@ -113,13 +125,14 @@ fn picks(advice: &Advice) -> Html {
             </article>
         }
     };
-    advice.picks.iter().map(card).collect()
+    html! { <div class="advice-picks">{ for picks.iter().map(card) }</div> }
 }
 
 fn grid(advice: &Advice, tuning: &Rc<RefCell<Tuning>>, opener: &Opener) -> Html {
     let cell = |pick: &Pick, index: usize| {
+        let name = pick.configuration.to_string();
         let Some(outcome) = &pick.outcomes[index] else {
-            return html! { <td class="hint">{ "…" }</td> };
+            return html! { <td class="hint" data-column={name}>{ "…" }</td> };
         };
         let class = match outcome.tone {
             Tone::Holds => "is-ok",
@@ -128,7 +141,7 @@ fn grid(advice: &Advice, tuning: &Rc<RefCell<Tuning>>, opener: &Opener) -> Html 
             Tone::Failed => "is-failed",
             Tone::Lost => "is-lost",
         };
-        let title = format!("{}, {}", pick.configuration, advice.failures[index].to_lowercase());
+        let title = format!("{name}, {}", advice.failures[index].to_lowercase());
         let (tuning, opener, trial, example) =
             (tuning.clone(), opener.clone(), outcome.trial, outcome.example);
         let onclick = move |_| {
@@ -138,7 +151,7 @@ fn grid(advice: &Advice, tuning: &Rc<RefCell<Tuning>>, opener: &Opener) -> Html 
             }
         };
         html! {
-            <td><button type="button" {class} {onclick}>
+            <td data-column={name}><button type="button" {class} {onclick}>
                 <span><b>{ &outcome.text }</b>if !outcome.detail.is_empty() { { ", " }{ &outcome.detail } }</span>
                 { " " }<small>{ &outcome.latency }</small>
             </button></td>
@@ -149,11 +162,11 @@ fn grid(advice: &Advice, tuning: &Rc<RefCell<Tuning>>, opener: &Opener) -> Html 
             <caption class="hint">{ "Select a cell to watch it. “Possible”: not observed, but not ruled out." }</caption>
             <thead><tr>
                 <td />
-                { for advice.picks.iter().map(|it| html! { <th scope="col">{ it.role.title() }</th> }) }
+                { for advice.columns().map(|it| html! { <th scope="col">{ it.role.title() }{ " " }<small>{ it.configuration.to_string() }</small></th> }) }
             </tr></thead>
             <tbody>
                 { for advice.failures.iter().enumerate().map(|(index, failure)| html! {
-                    <tr><th scope="row">{ *failure }</th>{ for advice.picks.iter().map(|it| cell(it, index)) }</tr>
+                    <tr><th scope="row">{ *failure }</th>{ for advice.columns().map(|it| cell(it, index)) }</tr>
                 }) }
             </tbody>
         </table>

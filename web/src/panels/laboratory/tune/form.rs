@@ -48,6 +48,8 @@ pub(super) fn fields(state: &State, store: &Store) -> Html {
                     { fields(&[TuneInput::Median, TuneInput::P99, TuneInput::Disk, TuneInput::WriteMedian, TuneInput::WriteP99, TuneInput::MeasuredAt]) }
                 </div>
             </details>
+            // A reload restores the texts of fields, and so the candidates.
+            <div hidden=true>{ fields(&[TuneInput::Candidates]) }</div>
         </>
     }
 }
