@@ -128,6 +128,11 @@ fn cards(picks: &[Pick]) -> Html {
     html! { <div class="advice-picks">{ for picks.iter().map(card) }</div> }
 }
 
+/// Keeps a narrow cell from wrapping in the middle of a latency.
+fn unbroken(latency: &str) -> String {
+    latency.replace(" ms", "\u{a0}ms").replace("writes ", "writes\u{a0}")
+}
+
 fn grid(advice: &Advice, tuning: &Rc<RefCell<Tuning>>, opener: &Opener) -> Html {
     let cell = |pick: &Pick, index: usize| {
         let name = pick.configuration.to_string();
@@ -153,7 +158,7 @@ fn grid(advice: &Advice, tuning: &Rc<RefCell<Tuning>>, opener: &Opener) -> Html 
         html! {
             <td data-column={name}><button type="button" {class} {onclick}>
                 <span><b>{ &outcome.text }</b>if !outcome.detail.is_empty() { { ", " }{ &outcome.detail } }</span>
-                { " " }<small>{ &outcome.latency }</small>
+                { " " }<small>{ unbroken(&outcome.latency) }</small>
             </button></td>
         }
     };

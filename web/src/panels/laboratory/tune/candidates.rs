@@ -59,7 +59,7 @@ pub(crate) fn Candidates(props: &CandidatesProps) -> Html {
         let onclick = edit(&state, &draft, move |_, _: MouseEvent| on_remove.emit(candidate));
         let name = candidate.text();
         html! {
-            <button key={&*name} type="button" class="button is-quiet" aria-label={format!("Remove {name}")} {onclick}>{ &name }{ " ×" }</button>
+            <button key={&*name} type="button" class="button is-quiet is-small" aria-label={format!("Remove {name}")} {onclick}>{ &name }{ " ×" }</button>
         }
     };
     html! {
