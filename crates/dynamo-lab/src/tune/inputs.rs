@@ -472,6 +472,14 @@ impl Inputs {
         inputs.required = (inputs.required)
             .with(Requirement::Durable, inputs.nodes > 1)
             .with(Requirement::Available, inputs.nodes > 2);
+        // "What can go wrong?" has no answers for zones, so the cluster's own quorum gets a column.
+        let mode = view.settings.strictness;
+        if zones.len() > 1 && !matches!(mode, Strictness::Primaries(_)) {
+            let (n, r, w) = view.quorum().into();
+            let own = Configuration { n, r, w, mode };
+            // The model lacks some, such as a local quorum with unequal zones.
+            inputs.add_candidate(&own.text()).ok();
+        }
         inputs
     }
 }
