@@ -222,7 +222,10 @@ fn whatever_starts_is_told_to_end() {
             "wipe n3 / repair n2 / wait 10s / restart n3",
             &["!  8.0", "on n2 failed at n3, which is down."][..],
         ),
-        ("wipe n3 / restart n3 / repair n2", &["repairs cart on n3", "complete: 1 key repaired"]),
+        (
+            "wipe n3 / restart n3 / repair n2",
+            &["synchronized cart on n3", "complete: 1 key repaired"],
+        ),
         (
             "wipe n3 / restart n3 / fill n3 / repair n3",
             &["cannot repair cart", "its disk was full"],

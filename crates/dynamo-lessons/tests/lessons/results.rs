@@ -311,7 +311,7 @@ fn a_phrase_that_begins_with_a_name_keeps_its_case() {
         ("result command heal", "The network heals"),
         ("result command-like crash n1", "A node crashes"),
         ("result stale-read client=c2", "c2 gets a stale read"),
-        ("result stale-read key=cart", "A client gets a stale read of cart"),
+        ("result stale-read key=cart", "A client gets a stale read of “cart”"),
     ] {
         assert_eq!(describe(line, &setup).expect(line).capitalized(), expected);
     }
