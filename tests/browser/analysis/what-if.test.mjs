@@ -200,6 +200,7 @@ journey("Why? gives the stage to the run that it explains", { ...FREE, frame: 13
   await page.locator("button.twin-count.is-failed").first().click();
   await expect(page.locator(".twin-rings")).toHaveCount(0);
   await expect(page.locator(".stage-frame")).toHaveCount(1);
+  await expect(page.locator(".health-chart")).toHaveCount(0);
   await expect(page.locator(".ring-summary")).toHaveAccessibleName(/It shows only one request: c\d/);
   await page.keyboard.press("Escape");
   await expect(page.locator(".twin-rings")).toBeVisible();

@@ -16,6 +16,10 @@ use super::health::Report;
 impl Shown {
     /// The health chart, until a command has stopped the traffic or followed its end.
     pub fn open_chart(&self) -> Option<Rc<Report>> {
+        // One request is too short for the chart's scale, and its ring needs the room.
+        if self.why.is_some() {
+            return None;
+        }
         let (report, loads) = (self.chart()?, &self.run.index().loads);
         let is_over = self.status.is_some()
             && report.runs.len() == 1
