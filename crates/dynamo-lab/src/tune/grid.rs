@@ -65,19 +65,24 @@ impl Tuning {
 
     /// A percentile of each kind of request that was simulated: "reads 12 ms, writes 15 ms".
     pub(super) fn latencies(&self, trial: &Trial, percentile: u64) -> String {
-        let mut parts = Vec::new();
+        let mut times = Vec::new();
+        let mut gaps = Vec::new();
         for (kind, name) in Tuning::kinds(trial) {
             let measured = self.inputs.measured_p99(self.rows[trial.row], trial.scenario, kind);
             let source = if measured.is_some() && percentile == 990 { " (measured)" } else { "" };
-            parts.push(match self.percentile(trial, kind, percentile) {
+            match self.percentile(trial, kind, percentile) {
                 Some(micros) => {
-                    format!("{name} {}{source}", figures::millis(micros as f64 / 1_000.0))
+                    let time = figures::millis(micros as f64 / 1_000.0);
+                    times.push(format!("{name} {time}{source}"));
                 }
-                None if trial.result.of(KINDS[kind]).total() == 0 => format!("all {name} fail"),
-                None => format!("too few {name}"),
-            });
+                None if trial.result.of(KINDS[kind]).total() == 0 => {
+                    gaps.push(format!("all {name} fail"));
+                }
+                None => gaps.push(format!("too few {name}")),
+            }
         }
-        parts.join(", ")
+        // The name of the percentile precedes this, so a time comes first.
+        [times, gaps].concat().join(", ")
     }
 
     pub(super) fn outcome(&self, row: usize, scenario: Scenario) -> Option<CellOutcome> {

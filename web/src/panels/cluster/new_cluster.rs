@@ -109,8 +109,8 @@ fn several_data_centres(
     let name = format!("Start with {} nodes", centres.count * centres.nodes);
     let (n, r, w) = centres.quorum().into();
     let about = format!(
-        "It starts empty, with a local quorum and N = {n}, R = {r}, W = {w}. The data centres are {} \
-         apart, and each has a client. Undo brings your run back.",
+        "N = {n}, R = {r}, W = {w}, with a local quorum. Each data centre has a client, and a message \
+         to another one takes {} more. Undo brings your run back.",
         length(DEFAULT_DELAY)
     );
     html! {
