@@ -5,6 +5,8 @@ use dynamo_session::address::{embedded_fragment, fragment};
 use dynamo_session::commands::what_if::WhatIf;
 use dynamo_session::course::lecture::Presenter;
 use dynamo_session::session::{Action, Branching, Playback, Presenting, Replaying, Session};
+use dynamo_session::shown::health::Report;
+use dynamo_sim::history::Place;
 use dynamo_sim::{Moment, Time};
 
 use super::answers::assert_says;
@@ -107,6 +109,24 @@ fn a_second_run_with_a_lower_n_gets_later_commands_within_it() {
     assert_eq!(names(&compared), ["N = 3", "N = 2"]);
     let second = &compared.document.comparison.as_ref().expect("two runs").run;
     assert_says(&second.get().script().to_string(), "set w=2");
+}
+
+#[test]
+fn a_setting_that_only_the_second_run_refuses_ends_the_comparison() {
+    let compared = replayed(&busy(FIVE, ""), &[("hinted-handoff", "off")]);
+    let ended = compared.reduce(command("set coordinator=asked"));
+    assert!(ended.document.comparison.is_none());
+    assert_says(&notice(&ended), "The comparison has ended. The run with no hinted handoff cannot");
+}
+
+#[test]
+fn the_chart_follows_the_name_of_a_branch() {
+    let rewound = busy(FIVE, "at 2s crash n1").reduce(Playback::Seek(Moment::at(Time(1_000_000))));
+    let compared = rewound.reduce(command("crash n2")).reduce(Branching::Compare(Place::Trunk));
+    let before = Report::of(&compared, None);
+    let renamed = compared.reduce(Branching::Rename(0, "outage".into()));
+    let after = Report::of(&renamed, before).expect("traffic");
+    assert!(after.runs.iter().any(|(name, _)| name == "outage"), "{}", after.summary());
 }
 
 #[test]

@@ -31,7 +31,8 @@ impl Inputs {
     fn read_candidate(&self, text: &str) -> Result<Configuration, String> {
         let candidate = parse::configuration(text, self)?;
         let centres = self.data_centres;
-        if centres == 1 && text.to_ascii_lowercase().ends_with("local") {
+        // The parser reads a local quorum in one data centre as a strict one.
+        if centres == 1 && text.rsplit('/').next().is_some_and(parse::is_local_mode) {
             return Err("A local quorum needs several data centres. Enter at least 2.".into());
         }
         if candidate.mode == Strictness::Local && u16::from(candidate.n) % centres != 0 {
@@ -66,6 +67,7 @@ impl Tuning {
         let mut rows = Vec::new();
         for candidate in &self.inputs.candidates {
             if picks.iter().all(|(row, _)| self.rows[*row] != *candidate) {
+                // A built-in row can be equal, and the candidate's own comes after it.
                 rows.extend(self.rows.iter().rposition(|it| it == candidate));
             }
         }

@@ -86,15 +86,20 @@ fn check_level(level: &str) -> Result<(), String> {
     ))
 }
 
+pub(super) fn is_local_mode(name: &str) -> bool {
+    matches!(name.trim().to_ascii_lowercase().as_str(), "local" | "local-quorum")
+}
+
 fn quorum_mode(name: &str, levels: [&str; 2], centres: u8) -> Result<Strictness, String> {
     let [reads_locally, writes_locally] = levels.map(|it| it.starts_with("local_") && centres > 1);
     if reads_locally != writes_locally {
         return Err("Enter a local level for both R and W, or for neither.".into());
     }
     match name {
-        "strict" | "local" | "local-quorum" if reads_locally => Ok(Strictness::Local),
-        "local" | "local-quorum" if centres > 1 => Ok(Strictness::Local),
-        "strict" | "local" | "local-quorum" => Ok(Strictness::Strict),
+        "strict" if reads_locally => Ok(Strictness::Local),
+        "strict" => Ok(Strictness::Strict),
+        _ if is_local_mode(name) && centres > 1 => Ok(Strictness::Local),
+        _ if is_local_mode(name) => Ok(Strictness::Strict),
         "sloppy" if reads_locally => Err("A local quorum is not sloppy. Leave out /sloppy.".into()),
         "sloppy" => Ok(Strictness::Sloppy),
         _ => Err("After N/R/W, enter /strict, /sloppy, /local or nothing.".into()),

@@ -78,6 +78,7 @@ fn an_impossible_candidate_is_named_with_what_to_enter() {
         ("3/ONE/ONE&data-centres=2", "6 replicas need as many nodes. Enter an RF of at most 2."),
         ("3/1/1/loose", "enter /strict, /sloppy, /local or nothing"),
         ("3/1/1/local", "needs several data centres"),
+        ("3/1/1/local-quorum", "needs several data centres"),
         ("3/1/1/local&data-centres=2", "a multiple of 2"),
         ("4/3/1/local&data-centres=2", "R cannot exceed the replicas in one data centre."),
         ("2/LOCAL_ONE/ALL&data-centres=2", "both R and W, or for neither"),

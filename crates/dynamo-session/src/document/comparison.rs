@@ -56,45 +56,53 @@ impl Comparison {
 }
 
 impl Document {
-    /// Says that the variant lacks a node or a zone which a command names.
-    pub(crate) fn missing_in_variant(&self) -> Option<String> {
-        missing_in(&self.comparison.as_ref()?.run, &self.run, self.variant()?)
+    /// Says which command of the user's the variant cannot have.
+    pub(crate) fn why_variant_cannot_follow(&self) -> Option<String> {
+        why_replay_cannot_follow(&self.comparison.as_ref()?.run, &self.run, self.variant()?)
     }
 }
 
-/// Says that a replay lacks a node or a zone which a command names. It then has other faults than
-/// the user's own run, so the two cannot be compared.
-pub(super) fn missing_in(replay: &SharedRun, own: &SharedRun, premise: &WhatIf) -> Option<String> {
-    let missing_in_own = missing_targets(own);
-    let missing = missing_targets(replay).into_iter().find(|missing| {
+/// Says that a replay lacks a node or a zone which a command names, or refuses a setting. It then
+/// differs from the user's own run in more than its premise, so the two cannot be compared.
+pub(super) fn why_replay_cannot_follow(
+    replay: &SharedRun,
+    own: &SharedRun,
+    premise: &WhatIf,
+) -> Option<String> {
+    let omitted_in_own = omitted_commands(own);
+    let omitted = omitted_commands(replay).into_iter().find(|omitted| {
         // A faulty line of the script is refused in both runs.
-        let is_own_known = missing.at.time <= own.known_until();
-        is_own_known && missing_in_own.iter().all(|other| other.why != missing.why)
+        let is_own_known = omitted.at.time <= own.known_until();
+        is_own_known && omitted_in_own.iter().all(|other| other.why != omitted.why)
     })?;
     Some(format!(
         "The run with {} cannot follow “{}”: {}.",
         premise.name(),
-        text(&missing.command),
-        missing.why
+        text(&omitted.command),
+        omitted.why
     ))
 }
 
-/// A command that was refused, because the run lacks its node or its zone.
-struct MissingTarget {
+/// A command that was refused, because the run lacks its node or its zone, or excludes its setting.
+struct OmittedCommand {
     at: Moment,
     command: String,
     why: String,
 }
 
-fn missing_targets(run: &SharedRun) -> Vec<MissingTarget> {
+fn lacks_target(why: &Refused) -> bool {
+    matches!(why, Refused::NoSuchNode(_) | Refused::NoSuchZone(_) | Refused::NoZones)
+}
+
+fn omitted_commands(run: &SharedRun) -> Vec<OmittedCommand> {
     let commands = &run.index().acts;
     let run = run.get();
     let mut all = Vec::new();
     for record in commands.iter().filter_map(|id| run.trace().get(*id)) {
         if let TraceEvent::CommandRefused { command, why, .. } = &record.event
-            && let Refused::NoSuchNode(_) | Refused::NoSuchZone(_) | Refused::NoZones = why
+            && (lacks_target(why) || matches!(command, Command::Set(_)))
         {
-            all.push(MissingTarget {
+            all.push(OmittedCommand {
                 at: record.moment,
                 command: run.script().setup.print_command(command),
                 why: transcript::refused(why),

@@ -124,7 +124,7 @@ impl Document {
             Edit::Compare(place) => next.compare(place),
             Edit::Vary(premise) => {
                 next.0.comparison = Some(Comparison::of_premise(&self.tree, self.place, &premise)?);
-                if let Some(why) = next.missing_in_variant() {
+                if let Some(why) = next.why_variant_cannot_follow() {
                     return Err(why);
                 }
             }

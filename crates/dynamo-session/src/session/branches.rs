@@ -116,7 +116,7 @@ impl Session {
 
     /// Ends a comparison whose second run cannot have the user's commands any more, and says why.
     pub(super) fn follow_comparison(&mut self, before: &Session) {
-        let reason = self.document.missing_in_variant().or_else(|| self.misfit_of(before));
+        let reason = self.document.why_variant_cannot_follow().or_else(|| self.misfit_of(before));
         if let Some(reason) = reason {
             self.change(Edit::Part);
             self.say(format!("The comparison has ended. {reason}"), false);

@@ -92,6 +92,16 @@ fn runs(session: &Session) -> (Vec<SharedRun>, usize) {
     (runs, shown)
 }
 
+/// The name of one of those runs, given the index of the shown one.
+fn run_name(session: &Session, index: usize, shown: usize) -> String {
+    let document = &session.document;
+    match (document.variant_names(), &document.comparison) {
+        (Some(names), _) => names[index].clone(),
+        (None, Some(other)) if index != shown => words::run_name(&document.tree, other.place),
+        (None, _) => words::run_name(&document.tree, document.place),
+    }
+}
+
 impl Report {
     /// The report for the current moment, if the run has a workload. It is `last` while that holds.
     pub fn of(session: &Session, last: Option<Rc<Report>>) -> Option<Rc<Report>> {
@@ -108,10 +118,12 @@ impl Report {
         let is_same = |one: &SharedRun, other: &SharedRun| one.is_same_run(other);
         let last = last.filter(|it| is_same(&it.of[0], &of[0]));
         let extent = Report::extent_for(session, planned, last.as_deref());
+        let names: Vec<String> = (0..of.len()).map(|run| run_name(session, run, shown)).collect();
         let is_current = |last: &Report| {
             last.extent() == extent
+                // A branch can be renamed.
+                && last.runs.iter().map(|(name, _)| name).eq(&names)
                 && last.shown == shown
-                && last.of.len() == of.len()
                 && last.of.iter().zip(&of).all(|(one, other)| is_same(one, other))
         };
         if last.as_deref().is_some_and(is_current) {
@@ -119,9 +131,10 @@ impl Report {
         }
         let Extent { now, until, .. } = extent;
         let mut spans = SPANS.into_iter().map(|seconds| Time(seconds * 1_000_000));
-        let end = planned.filter(|end| until <= *end && now <= *end);
-        let end = end.or_else(|| spans.find(|end| *end > until)).unwrap_or(until).max(Time(1));
-        Some(Rc::new(Report::new(session, (of, shown), extent, end, last.as_deref())))
+        let planned_end = planned.filter(|end| until <= *end && now <= *end);
+        let axis_end = planned_end.or_else(|| spans.find(|end| *end > until)).unwrap_or(until);
+        let axis_end = axis_end.max(Time(1));
+        Some(Rc::new(Report::new(session, (of, shown), extent, axis_end, last.as_deref())))
     }
 
     fn extent_for(session: &Session, planned: Option<Time>, last: Option<&Report>) -> Extent {
@@ -172,18 +185,13 @@ impl Report {
             (Period::WholeRun, None) => Span::up_to(until),
             _ => period.span(&bands, now, until),
         };
-        let name = |index: usize| match (document.variant_names(), &document.comparison) {
-            (Some(names), _) => names[index].clone(),
-            (None, Some(other)) if index != shown => words::run_name(&document.tree, other.place),
-            (None, _) => words::run_name(&document.tree, document.place),
-        };
         let timeline = |(index, run): (usize, &SharedRun)| {
             let run = run.clone().known_to(until);
             let earlier = last.and_then(|last| last.timeline_of(&run));
             let mut timeline = earlier.cloned().unwrap_or_default();
             timeline.extend(&run.health(), until.min(run.limit()), interval_for(end));
             timeline.count(&run.health(), run.get().trace(), &span);
-            (name(index), timeline)
+            (run_name(session, index, shown), timeline)
         };
         let runs = of.iter().enumerate().map(timeline).collect();
         Report { runs, end, is_added: false, period, bands, now, shown, of }

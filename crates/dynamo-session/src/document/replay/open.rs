@@ -5,7 +5,7 @@ use std::rc::Rc;
 use super::{ReplayVerdict, Replayed};
 use crate::commands::what_if::WhatIf;
 use crate::document::Document;
-use crate::document::comparison::missing_in;
+use crate::document::comparison::why_replay_cannot_follow;
 use crate::trace::order::Way;
 
 /// The replay that is shown in place of the ring.
@@ -31,7 +31,7 @@ impl OpenReplay {
             return Err("There is nothing to replay yet. Put a key first.".into());
         }
         let [own, replay] = &replayed.runs;
-        if let Some(why) = missing_in(replay, own, &self.premise) {
+        if let Some(why) = why_replay_cannot_follow(replay, own, &self.premise) {
             return Err(why);
         }
         Ok(OpenReplay::of(replayed))
