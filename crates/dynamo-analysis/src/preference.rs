@@ -56,17 +56,19 @@ impl Walk {
             fallbacks.iter().any(|(it, _)| it == node)
                 || is_selected && list.others().iter().take(OTHERS).any(|it| it == node)
         };
-        let shown = list.others().iter().rposition(is_shown).map_or(0, |last| last + 1);
-        let (mut steps, mut primaries, mut others) = (Vec::new(), 0, 0);
+        let others_to_show = list.others().iter().rposition(is_shown).map_or(0, |last| last + 1);
+        let mut steps = Vec::new();
+        let mut primaries_met = 0;
+        let mut others_met = 0;
         for (token, node) in ring.met_from(key) {
             let (rank, choice) = if list.primaries().contains(&node) {
-                primaries += 1;
-                (primaries, Choice::Primary)
-            } else if primaries < n || others < shown {
-                others += 1;
-                let passed = if primaries < n { Choice::SameZone } else { Choice::Unused };
+                primaries_met += 1;
+                (primaries_met, Choice::Primary)
+            } else if primaries_met < n || others_met < others_to_show {
+                others_met += 1;
+                let passed = if primaries_met < n { Choice::SameZone } else { Choice::Unused };
                 let owner = fallbacks.iter().find(|(it, _)| *it == node);
-                (n + others, owner.map_or(passed, |(_, owner)| Choice::Fallback(*owner)))
+                (n + others_met, owner.map_or(passed, |(_, owner)| Choice::Fallback(*owner)))
             } else {
                 break;
             };
@@ -76,7 +78,7 @@ impl Walk {
     }
 
     /// The rank of a primary, from 1.
-    pub fn rank(&self, node: NodeId) -> Option<usize> {
+    pub fn primary_rank(&self, node: NodeId) -> Option<usize> {
         self.list.primaries().iter().position(|it| *it == node).map(|index| index + 1)
     }
 
@@ -106,13 +108,15 @@ fn fallbacks(
             NodeRole::Primary { .. } | NodeRole::NotReplica => None,
         }
     });
+    if !is_selected {
+        return used.collect();
+    }
     // A strict request on the screen must not seem to have a fallback.
     let strict =
         request.map(|it| it.started.strictness).filter(|it| *it == dynamo_core::Strictness::Strict);
     let needed =
         list.replicas(strict.unwrap_or(view.settings.strictness), |node| is_down(view, node));
-    let needed = needed.iter().filter(|_| is_selected);
-    used.chain(needed.filter_map(|it| Some((it.node, it.hint()?)))).collect()
+    used.chain(needed.iter().filter_map(|it| Some((it.node, it.hint()?)))).collect()
 }
 
 /// Whether a node exists and has no process.

@@ -158,8 +158,9 @@ impl Timeline {
         let mut rest = responses_between(health, start, until);
         while start < until {
             let end = (start + length).min(until);
-            let (own, later) =
-                rest.split_at(rest.partition_point(|it| it.time < end || end == until));
+            let is_last = end == until;
+            let count = if is_last { rest.len() } else { rest.partition_point(|it| it.time < end) };
+            let (own, later) = rest.split_at(count);
             self.intervals.push(Interval::new(health, (start, end), own));
             start = end;
             rest = later;

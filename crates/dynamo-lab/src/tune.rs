@@ -98,7 +98,7 @@ pub struct Tuning {
     /// The Laboratory's own configurations, and then the user's candidates.
     rows: Vec<Configuration>,
     /// How many rows are the Laboratory's own. Only those can be advised.
-    own_rows: usize,
+    built_in_rows: usize,
     /// The runs of a full trial.
     pub runs: u64,
     /// The seed of the first run of each trial.
@@ -113,7 +113,7 @@ impl Tuning {
     pub fn new(inputs: Inputs) -> Tuning {
         let timing = Timing::of(&inputs);
         let mut rows = configuration::sensible(&inputs);
-        let own_rows = rows.len();
+        let built_in_rows = rows.len();
         rows.extend(inputs.candidates());
         let runs = Traffic::new(&inputs, timing, inputs.scenario)
             .runs(samples_needed(inputs.percentile).max(2_000), RAREST);
@@ -121,7 +121,7 @@ impl Tuning {
             inputs,
             timing,
             rows,
-            own_rows,
+            built_in_rows,
             runs,
             first_seed: 0,
             trials: Vec::new(),
@@ -173,10 +173,11 @@ impl Tuning {
         };
 
         let undecided =
-            under_chosen(0..self.own_rows, &|row| is_picked(row) && lacks_full_trial(row));
+            under_chosen(0..self.built_in_rows, &|row| is_picked(row) && lacks_full_trial(row));
         if !undecided.is_empty() {
             // After a miss, a short trial of all rows finds the ones that are worth a full trial.
-            let short = under_chosen(0..self.own_rows, &|row| self.trial(row, chosen).is_none());
+            let short =
+                under_chosen(0..self.built_in_rows, &|row| self.trial(row, chosen).is_none());
             let screens =
                 short.len() > undecided.len() && self.misses_target(self.leader_by_arithmetic());
             return if screens { (short, false) } else { (undecided, true) };
@@ -184,7 +185,7 @@ impl Tuning {
 
         let candidates = self.candidate_rows(&picks);
         let full = under_chosen(0..self.rows.len(), &|row| {
-            let is_listed = depth == Depth::All && row < self.own_rows;
+            let is_listed = depth == Depth::All && row < self.built_in_rows;
             (is_listed || candidates.contains(&row)) && lacks_full_trial(row)
         });
         if !full.is_empty() || depth == Depth::Advice {
@@ -255,7 +256,7 @@ impl Tuning {
             let verdict = self.verdict(trial, role);
             Some(Row { configuration, trial, verdict, unmet, remark, rank })
         };
-        let own = &self.rows[..self.own_rows];
+        let own = &self.rows[..self.built_in_rows];
         let is_listed = |(row, configuration): &(usize, &Configuration)| {
             *row < own.len()
                 || self.inputs.candidates.contains(configuration) && !own.contains(configuration)

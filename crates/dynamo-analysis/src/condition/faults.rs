@@ -26,7 +26,7 @@ enum Place {
     Nowhere,
 }
 
-/// What a write needs. Where several of these fail, the first is given as the reason.
+/// Where a write is stopped. If it meets several, the first is given as the reason.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Barrier {
     Process,
@@ -108,7 +108,7 @@ pub(crate) fn only_delays(kind: FaultKind) -> bool {
     symptoms(kind).delays
 }
 
-/// Whether a machine has such a fault.
+/// Whether a machine has a fault that only delays its work.
 pub fn is_delayed(state: &NodeView) -> bool {
     FaultKind::ALL.into_iter().any(|kind| only_delays(kind) && has_fault(state, kind))
 }

@@ -85,7 +85,7 @@ impl ShownNode<'_> {
     fn role(&self) -> Option<String> {
         let key = self.key?;
         let walk = self.walk?;
-        if let Some(rank) = walk.rank(self.node) {
+        if let Some(rank) = walk.primary_rank(self.node) {
             return Some(format!("{} in the preference list of {key}", english::ordinal(rank)));
         }
         walk.is_possible_fallback(self.node)
@@ -97,7 +97,7 @@ impl ShownNode<'_> {
         let stored = self.view.nodes[&self.node].replica(key);
         let numbers = stored.map(|versions| self.letters.versions(versions)).unwrap_or_default();
         let versions = Names::of(self.view).versions(self.letters, &numbers).join(" ");
-        let is_primary = self.walk.is_some_and(|walk| walk.rank(self.node).is_some());
+        let is_primary = self.walk.is_some_and(|walk| walk.primary_rank(self.node).is_some());
         match numbers.len() {
             0 => is_primary.then(|| format!("stores no version of {key}")),
             1 => Some(format!("stores version {versions}")),
@@ -128,6 +128,7 @@ impl ShownNode<'_> {
         let hints = copies::hints(state)
             .filter(|(_, key, _)| self.shows_other_keys || self.key == Some(*key));
         let mut owners: Vec<NodeId> = hints.map(|(owner, ..)| owner).collect();
+        // Hints come in the reverse order of their owners.
         owners.dedup();
         owners.reverse();
         let relations = [
@@ -247,11 +248,11 @@ pub fn heal_button(
         format!("from {} to {}", names.endpoint(links[0].0), names.list(&targets))
     };
     let routes: Vec<String> = links.chunk_by(|a, b| a.0 == b.0).map(of_one_sender).collect();
-    let mut cut = split;
+    let mut text = split;
     if !routes.is_empty() {
-        cut += &format!(" Messages are dropped {}.", routes.join(", "));
+        text += &format!(" Messages are dropped {}.", routes.join(", "));
     }
-    format!("{} Press to heal the network.", cut.trim_start())
+    format!("{} Press to heal the network.", text.trim_start())
 }
 
 /// The name of a side of a partition.

@@ -35,7 +35,7 @@ impl Span {
 
 impl Period {
     /// Its name in a link.
-    pub fn option(self) -> String {
+    pub fn link_name(self) -> String {
         match self {
             Period::Latest => "latest".into(),
             Period::Fault(index) => format!("fault-{}", index + 1),
@@ -44,12 +44,12 @@ impl Period {
     }
 
     /// The period with this name in a link.
-    pub fn from_option(option: &str) -> Option<Period> {
-        match option {
+    pub fn named(link_name: &str) -> Option<Period> {
+        match link_name {
             "latest" => Some(Period::Latest),
             "all" => Some(Period::WholeRun),
             _ => {
-                let number: usize = option.strip_prefix("fault-")?.parse().ok()?;
+                let number: usize = link_name.strip_prefix("fault-")?.parse().ok()?;
                 Some(Period::Fault(number.checked_sub(1)?))
             }
         }
@@ -79,9 +79,10 @@ impl Period {
             let together: Vec<&Band> =
                 faults(bands).filter(|it| has_same_times(it, chosen)).collect();
             // A wipe has no duration, so all that follows it counts.
-            let has_duration = chosen.kind != BandKind::Instant;
-            let until = chosen.until.filter(|_| has_duration).unwrap_or(end);
-            let preposition = if has_duration { "during" } else { "since" };
+            let (preposition, until) = match chosen.kind {
+                BandKind::Instant => ("since", end),
+                _ => ("during", chosen.until.unwrap_or(end)),
+            };
             let name = format!("{preposition} {}", names(&together));
             return Span { from: chosen.from, until, name: Some(name) };
         }

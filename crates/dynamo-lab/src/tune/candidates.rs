@@ -50,7 +50,7 @@ impl Tuning {
     pub fn add_candidate(&mut self, text: &str) -> Result<(), String> {
         self.inputs.add_candidate(text)?;
         for candidate in &self.inputs.candidates {
-            if !self.rows[self.own_rows..].contains(candidate) {
+            if !self.rows[self.built_in_rows..].contains(candidate) {
                 self.rows.push(*candidate);
             }
         }

@@ -141,7 +141,7 @@ impl Tuning {
     /// The advisable row with the lowest key, and then the lowest cost.
     fn best(&self, key: &dyn Fn(usize, Configuration) -> Option<Key>) -> Option<usize> {
         let mut best = None;
-        for (row, &it) in self.rows[..self.own_rows].iter().enumerate() {
+        for (row, &it) in self.rows[..self.built_in_rows].iter().enumerate() {
             let Some(key) = key(row, it).filter(|_| it.is_advisable(&self.inputs)) else {
                 continue;
             };

@@ -63,7 +63,7 @@ fn comparison(name: &str) -> Action {
 
 /// The action that selects a period by its name.
 fn period(name: &str) -> Action {
-    match Period::from_option(name) {
+    match Period::named(name) {
         Some(period) => Select::Period(period).into(),
         None => Action::Fail(unknown("period", name, &["latest", "all", "fault-1", "fault-2"])),
     }
@@ -97,7 +97,7 @@ impl Screen {
             is_at_end: false,
             mode: Some(session.mode().name().into()),
             view: session.selection.view.map(Tab::name),
-            period: session.selection.period.map(Period::option),
+            period: session.selection.period.map(Period::link_name),
             layers: Layers::of(session),
         }
     }
@@ -129,7 +129,7 @@ impl Screen {
     pub(super) fn name_period(&mut self, session: &Session, implied: Period) {
         let period = session.period();
         let has_figures = has_workload(session.document.run.get().script());
-        self.period = (has_figures && period != implied).then(|| period.option());
+        self.period = (has_figures && period != implied).then(|| period.link_name());
     }
 
     /// Reads what [`Display`] has written. It skips other options, and a damaged one of a layer.

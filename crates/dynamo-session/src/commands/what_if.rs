@@ -284,7 +284,7 @@ impl Offer {
         }
         let (statement, question) = match &fields[..] {
             [("mode", mode)] => {
-                let kind = names::short(mode);
+                let kind = names::without_quorum_suffix(mode);
                 (
                     format!("The quorum is {kind} from now on."),
                     format!("What if it had been {kind} all along?"),
@@ -334,7 +334,7 @@ fn described(name: &'static str, value: &str) -> String {
     match (name, value) {
         ("n" | "r" | "w", _) => format!("{} = {value}", name.to_ascii_uppercase()),
         ("mode", _) => value.into(),
-        ("versions", "lww") => "last write wins".to_ascii_lowercase(),
+        ("versions", "lww") => "last write wins".into(),
         ("versions", "dotted") => "vector clocks with dots".into(),
         (_, "on" | "off") => format!("{} {value}", label(name).to_ascii_lowercase()),
         _ => format!("{}={value}", standard_term(name)),

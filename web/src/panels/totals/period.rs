@@ -23,13 +23,13 @@ pub(super) struct PeriodProps {
 pub(super) fn PeriodMenu(PeriodProps { report }: &PeriodProps) -> Html {
     let dispatch = use_dispatch();
     let choose = Callback::from(move |option: String| {
-        if let Some(period) = Period::from_option(&option) {
+        if let Some(period) = Period::named(&option) {
             dispatch.dispatch(Select::Period(period));
         }
     });
-    let (select, onchange) = use_select(report.period.option(), choose);
+    let (select, onchange) = use_select(report.period.link_name(), choose);
     let option = |(period, name): (Period, String)| {
-        html! { <option key={period.option()} value={period.option()}>{ name }</option> }
+        html! { <option key={period.link_name()} value={period.link_name()}>{ name }</option> }
     };
     html! {
         <select ref={select} class="input totals-period" aria-label="Period" {onchange}>

@@ -18,8 +18,7 @@ use dynamo_core::{ClientId, Duration, Key, Message, NodeId, RequestId, Shared, V
 use dynamo_explain::excerpt;
 use dynamo_explain::phrases::Names;
 use dynamo_explain::phrases::flags::ClientFlag;
-use dynamo_explain::phrases::messages::mechanism;
-use dynamo_explain::phrases::messages::message_title;
+use dynamo_explain::phrases::messages::{mechanism, message_title};
 use dynamo_sim::view::RequestView;
 use dynamo_sim::{Time, View};
 
@@ -267,7 +266,7 @@ impl<'a> Scene<'a> {
 
     /// The rank of a primary of the focused key, from 1.
     pub(crate) fn rank(&self, node: NodeId) -> Option<usize> {
-        self.walk.as_ref()?.rank(node)
+        self.walk.as_ref()?.primary_rank(node)
     }
 
     /// The status of a node's replica of the focused key, once any node stores that key.

@@ -8,7 +8,8 @@ use crate::words::text;
 impl WhatIf {
     /// Its settings in a few words: `R = 5, W = 5, strict quorum`.
     pub fn name(&self) -> String {
-        let labels: Vec<_> = self.fields.iter().map(|(name, value)| label(name, value)).collect();
+        let labels: Vec<_> =
+            self.fields.iter().map(|(name, value)| value_label(name, value)).collect();
         labels.join(", ")
     }
 
@@ -30,7 +31,7 @@ impl WhatIf {
         let mut replayed = Vec::new();
         for (name, value) in &fields {
             own.push(own_label(script, name));
-            replayed.push(label(name, value));
+            replayed.push(value_label(name, value));
         }
         [abridged(&own), abridged(&replayed)]
     }
@@ -39,17 +40,17 @@ impl WhatIf {
 /// A setting of a script's own run, whose commands may change it.
 fn own_label(script: &Script, name: &'static str) -> String {
     let values = own_values(script, name);
-    let first = label(name, &values[0]);
+    let first = value_label(name, &values[0]);
     match &values[1..] {
         [] => first,
-        [later] => format!("{first} (later {})", short(later)),
+        [later] => format!("{first} (later {})", without_quorum_suffix(later)),
         _ => format!("{first} (later changed)"),
     }
 }
 
-fn label(name: &'static str, value: &str) -> String {
+fn value_label(name: &'static str, value: &str) -> String {
     match (name, value) {
-        ("mode", _) => format!("{} quorum", short(value)),
+        ("mode", _) => format!("{} quorum", without_quorum_suffix(value)),
         ("hinted-handoff", "on") => "hinted handoff".into(),
         ("hinted-handoff", "off") => "no hinted handoff".into(),
         ("versions", "dotted") => "siblings".into(),
@@ -58,11 +59,12 @@ fn label(name: &'static str, value: &str) -> String {
 }
 
 /// A value in a phrase that has the word "quorum" already.
-pub(super) fn short(value: &str) -> &str {
+pub(super) fn without_quorum_suffix(value: &str) -> &str {
     value.trim_end_matches("-quorum")
 }
 
 fn abridged(labels: &[String]) -> String {
+    // "and 1 more" would be as long as the label that it hides.
     if labels.len() <= MOST_NAMED + 1 {
         return labels.join(", ");
     }
