@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use dynamo_analysis::causality::Question;
+use dynamo_analysis::overview::Mode;
 use dynamo_analysis::pick::Pick;
 use dynamo_core::RequestId;
 use dynamo_core::id::Subject;
@@ -71,8 +72,10 @@ fn under_traffic_each_step_draws_only_its_request() {
         }
     }
 
-    let closed = ring(&reading.reduce(Select::CloseWhy)).exported();
-    assert!(clients(&closed).len() > 1 && has_other_keys(&closed));
+    // Closing returns to All keys, which draws no clients.
+    let closed = reading.reduce(Select::CloseWhy).reduce(Select::Mode(Mode::Key));
+    let items = ring(&closed).exported();
+    assert!(clients(&items).len() > 1 && has_other_keys(&items));
 }
 
 #[test]
