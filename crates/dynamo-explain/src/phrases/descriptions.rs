@@ -7,16 +7,16 @@ use dynamo_analysis::condition::members::Standing;
 use dynamo_analysis::letters::Letters;
 use dynamo_analysis::overview::inventory::{Dot, Load, State};
 use dynamo_analysis::overview::{Outage, Spoke};
-use dynamo_analysis::preference::Walk;
-use dynamo_analysis::replicas::ReplicaStatus;
+use dynamo_analysis::preference::{Choice, Walk, is_down};
+use dynamo_analysis::replicas::{NodeRole, ReplicaStatus};
 use dynamo_analysis::{belief, network};
 use dynamo_core::{ClientId, Endpoint, Key, NodeId};
-use dynamo_sim::reach::Sides;
+use dynamo_sim::reach::{Sides, are_partitioned};
 use dynamo_sim::view::RequestView;
 use dynamo_sim::{View, english};
 
 use super::overview::{deletion, state_word};
-use super::replicas::status_word;
+use super::replicas::{role_words, status_word};
 use super::{Names, listed, machines, members, request_sentence, shortened};
 
 /// A node, and what the picture shows of it.
@@ -88,8 +88,14 @@ impl ShownNode<'_> {
         if let Some(rank) = walk.primary_rank(self.node) {
             return Some(format!("{} in the preference list of {key}", english::ordinal(rank)));
         }
-        walk.is_possible_fallback(self.node)
-            .then(|| format!("not a primary replica of {key}, possible fallback"))
+        let role = match walk.step(self.node).map(|step| step.choice) {
+            Some(Choice::Fallback(owner)) => role_words(NodeRole::Fallback { owner }, self.view),
+            _ if walk.is_possible_fallback(self.node) && !is_down(self.view, self.node) => {
+                "possible fallback".into()
+            }
+            _ => return None,
+        };
+        Some(format!("not a primary replica of {key}, {role}"))
     }
 
     fn replica(&self) -> Option<String> {
@@ -181,24 +187,18 @@ pub fn client(
     context: &[String],
 ) -> String {
     let names = Names::of(view);
-    let mut text = format!("{client}: a client");
-    if let Some(request) = request {
-        text += &format!(". {}", request_sentence(request, names));
-    }
-    if let Some(flag) = flag {
-        text += &format!(" ({flag})");
-    }
-    if !view.links.cuts.is_empty() {
-        let is_apart = |node: &NodeId| !network::reaches(view, client, *node);
-        let apart: Vec<NodeId> = view.nodes.keys().copied().filter(is_apart).collect();
-        if !apart.is_empty() {
-            text += &format!("; {client} is partitioned from {}", names.nodes(&apart));
-        }
+    let mut sentences = vec![format!("{client}: a client.")];
+    sentences.extend(request.map(|request| request_sentence(request, names)));
+    sentences.extend(flag.map(|flag| format!("Wrong result ({flag}).")));
+    let is_apart = |node: &NodeId| are_partitioned(&view.links, client.into(), (*node).into());
+    let apart: Vec<NodeId> = view.nodes.keys().copied().filter(is_apart).collect();
+    if !apart.is_empty() {
+        sentences.push(format!("{client} is partitioned from {}.", names.nodes(&apart)));
     }
     if !context.is_empty() {
-        text += &format!(" It holds the context {}.", context.join(", "));
+        sentences.push(format!("It holds the context {}.", context.join(", ")));
     }
-    text
+    sentences.join(" ")
 }
 
 /// The position of a key on the ring.
@@ -292,6 +292,15 @@ mod tests {
         assert_eq!(
             node.description(),
             "n1: up; tokens: 10, 20; its disk is full; knows the membership change"
+        );
+    }
+
+    #[test]
+    fn a_client_is_described_in_whole_sentences_and_a_held_link_is_no_partition() {
+        let view = view_after("at 1s cut c1 from n1\nat 1s hold c1 from n3");
+        assert_eq!(
+            client(&view, ClientId(1), None, None, &["A".into()]),
+            "c1: a client. c1 is partitioned from n1. It holds the context A."
         );
     }
 

@@ -86,7 +86,7 @@ fn a_node_says_its_state_in_words() {
     expect![[r#"
         Position of the key cart. Clockwise from it: n4, n5 and n1
         n1: up; 3rd in the preference list of cart; stores version A; suspects n5; W = 2: reached ✓
-        n2: up; not a primary replica of cart, possible fallback; stores hints for n5
+        n2: up; not a primary replica of cart, fallback for n5; stores hints for n5
         n3: up; not a primary replica of cart, possible fallback
         n4: up; 1st in the preference list of cart; stores version A
         n5: up; 2nd in the preference list of cart; stores no version of cart; suspected by n1
