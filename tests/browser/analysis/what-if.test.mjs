@@ -170,6 +170,7 @@ journey("under traffic, Replay in Settings compares, Present keeps the chart, an
   await page.locator("#set-n").fill("5");
   await button(page, "Replay").click();
   await expect(page.locator(".twin-score h2")).toContainText(["N = 3", "N = 5"]);
+  await expect(page.locator(".twin-score small").first()).toHaveText(/requests? since /);
   await expect(page.getByLabel("Same run with…")).toHaveValue("N = 5");
 
   await page.keyboard.press("p");

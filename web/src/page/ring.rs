@@ -139,7 +139,8 @@ fn captions(session: &Session, shown: &Shown, is_still: bool) -> Html {
 /// The exits of a comparison, or else the offer to give an early crash in its turn.
 fn aside(session: &Session, surface: Surface, dispatch: &Dispatch) -> Html {
     // A small window compares in the chart alone, so the exit does not belong to the second ring.
-    if surface.tools && session.document.comparison.is_some() {
+    // An explanation has its own exit, and needs the room for its ring.
+    if surface.tools && session.document.comparison.is_some() && session.selection.why.is_none() {
         let stop = dispatch.callback::<MouseEvent>(Branching::Part);
         let adopt = dispatch.callback::<MouseEvent>(Replaying::Adopt);
         // An example is about both of its runs.

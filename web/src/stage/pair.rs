@@ -44,6 +44,7 @@ pub(crate) fn Rings(props: &RingsProps) -> Html {
     let is_variant = beside.is_variant;
     let is_animated = !use_media(REDUCED_MOTION) && is_variant && session.player.is_playing();
     let now = shown.view.moment.time;
+    let period = shown.report.as_ref().and_then(|it| it.shown_timeline().period_name.as_deref());
     let side = |(index, side): (usize, Side)| {
         let Side { name, view, is_shown } = side;
         let name = session.document.variant_names().map_or(name, |names| names[index].clone());
@@ -88,7 +89,7 @@ pub(crate) fn Rings(props: &RingsProps) -> Html {
         html! {
             <div key={index} class={classes!("twin-side", is_shown.then_some("is-shown"))}>
                 if is_variant {
-                    { score(&name, counts(shown.report.as_deref(), run, now), &why) }
+                    { score(&name, counts(shown.report.as_deref(), run, now), period, &why) }
                 } else {
                     <button type="button" class="twin-name" aria-pressed={is_shown.to_string()} title={name.clone()} {onclick}>
                         { name.clone() }
@@ -108,11 +109,12 @@ pub(crate) fn Rings(props: &RingsProps) -> Html {
     }
 }
 
-/// The name of a run, and what has gone wrong for its clients in the counted period. `why` explains the latest
-/// request with an outcome.
+/// The name of a run, and what has gone wrong for its clients in the counted period. `why` explains
+/// the latest request with an outcome.
 fn score(
     name: &str,
     counts: [u64; 3],
+    period: Option<&str>,
     why: &dyn Fn(ClientOutcome) -> Option<Callback<MouseEvent>>,
 ) -> Html {
     let [ok, stale, failed] = counts;
@@ -127,9 +129,14 @@ fn score(
             None => html! { <p {class}>{ text }</p> },
         }
     };
+    // The ring below shows the playhead, which may be long after the period.
+    let mut counted = english::counted(ok + stale + failed, "request");
+    if let Some(period) = period {
+        counted += &format!(" {period}");
+    }
     html! {
         <div class="twin-score">
-            <h2>{ name }{ " " }<small>{ english::counted(ok + stale + failed, "request") }</small></h2>
+            <h2>{ name }{ " " }<small>{ counted }</small></h2>
             { count(ClientOutcome::Failed, "failed", "is-failed") }
             { count(ClientOutcome::Stale, english::form(stale, "stale read", "stale reads"), "is-stale") }
         </div>
