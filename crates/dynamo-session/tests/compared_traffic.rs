@@ -1,10 +1,13 @@
 //! Under traffic, every way to another setting opens it beside the user's run.
 
+use dynamo_lab::health::period::Period;
 use dynamo_session::address::options::{Screen, with_options};
 use dynamo_session::address::{embedded_fragment, fragment};
 use dynamo_session::commands::what_if::WhatIf;
 use dynamo_session::course::lecture::Presenter;
-use dynamo_session::session::{Action, Branching, Playback, Presenting, Replaying, Session};
+use dynamo_session::session::{
+    Action, Branching, Playback, Presenting, Replaying, Select, Session,
+};
 use dynamo_session::shown::health::Report;
 use dynamo_sim::history::Place;
 use dynamo_sim::{Moment, Time};
@@ -117,6 +120,24 @@ fn a_setting_that_only_the_second_run_refuses_ends_the_comparison() {
     let ended = compared.reduce(command("set coordinator=asked"));
     assert!(ended.document.comparison.is_none());
     assert_says(&notice(&ended), "The comparison has ended. The run with no hinted handoff cannot");
+}
+
+#[test]
+fn continuing_keeps_the_chosen_period() {
+    let own = busy(FIVE, "at 500ms crash n1\nat 1s restart n1\nat 1500ms crash n2");
+    let compared = replayed(&own, &[("r", "3")]).reduce(Select::Period(Period::Fault(0)));
+    assert_eq!(compared.reduce(Replaying::Adopt).period(), Period::Fault(0));
+}
+
+#[test]
+fn a_replay_of_one_request_shows_its_key() {
+    let own = busy(FIVE, "");
+    for request in view(&own).requests.values() {
+        let mut premise = compared_with("strict");
+        premise.request = Some(request.started.request);
+        let compared = own.reduce(Replaying::Open(premise));
+        assert_eq!(compared.selection.focus.as_ref(), Some(&request.started.key));
+    }
 }
 
 #[test]

@@ -4,7 +4,6 @@ use std::rc::Rc;
 
 use dynamo_analysis::account::Origin;
 use dynamo_analysis::causality::Question;
-use dynamo_analysis::overview::Mode;
 use dynamo_sim::history::{BranchTree, Saved};
 use dynamo_sim::trace::loads::has_workload;
 use dynamo_sim::{Moment, View};
@@ -149,7 +148,7 @@ impl Session {
             Some((_, clause)) => format!("In the replay, {clause}."),
             None => format!("{}’s request has the same result in both runs.", id.client),
         };
-        self.selection_mut().show_mode(Mode::Key);
+        self.selection_mut().follow(state.started.key.clone());
         self.pause_at(Moment::at(state.at));
         self.play_to(Moment::end_of(ends[0].max(ends[1]).max(flagged_at)));
         self.say(text, false);
@@ -263,10 +262,14 @@ impl Session {
     /// Opens the script again with other settings and the same times. A large run loads in slices.
     fn reopen_with(&mut self, premise: &WhatIf) -> Result<(), String> {
         self.close_why();
-        let (saved, look) = (self.autosave(), self.selection.look());
+        let saved = self.autosave();
+        let look = self.selection.look();
+        let period = self.selection.period;
         let tree = BranchTree::begin(premise.apply(&saved.script())?);
         self.edit(Saved { tree, shown: dynamo_sim::history::Place::Trunk, ..saved });
         self.selection_mut().show(look);
+        // The faults keep their times, so the chosen period is still the same one.
+        self.selection_mut().period = period;
         Ok(())
     }
 }
