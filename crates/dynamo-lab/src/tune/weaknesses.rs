@@ -97,13 +97,17 @@ impl Tuning {
         let configuration = self.rows[row];
         let Configuration { n, r, w, mode } = configuration;
         let overlaps = configuration.overlaps(inputs);
+        let is_stale_after_loss = configuration.harms(Scenario::LostDisk, inputs).is_stale && w > 1;
         let text = match mode {
             Strictness::Sloppy if r + w > n && !overlaps => {
                 "Reads can be stale: sloppy quorums need not overlap."
             }
             _ if !overlaps => "Reads can be stale: R + W ≤ N.",
+            Strictness::Local if is_stale_after_loss => {
+                "Reads can miss writes from another data centre, and local ones after a lost disk."
+            }
             Strictness::Local => "Reads can miss writes from another data centre.",
-            _ if configuration.harms(Scenario::LostDisk, inputs).is_stale && w > 1 => {
+            _ if is_stale_after_loss => {
                 "After a lost disk, reads can be stale until it is repaired."
             }
             _ => return self.claim("Reads can be stale", &|it| self.has_observed(row, it, STALE)),

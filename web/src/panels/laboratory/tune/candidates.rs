@@ -38,11 +38,14 @@ pub(crate) fn Candidates(props: &CandidatesProps) -> Html {
     let mut draft = (*state).clone();
     // The cluster or N may have shrunk since the choice.
     draft.n = draft.n.min(inputs.nodes());
-    draft.r = draft.r.min(draft.n);
-    draft.w = draft.w.min(draft.n);
     if modes.iter().all(|(name, _)| *name != draft.mode) {
         draft.mode = MODES[0].0.into();
     }
+    // A local quorum counts the replicas of one data centre.
+    let centres = if draft.mode == "local" { inputs.data_centres() } else { 1 };
+    let counted = (draft.n / centres).max(1);
+    draft.r = draft.r.min(counted);
+    draft.w = draft.w.min(counted);
     let number = |label: &'static str, now: u8, most: u8, set: fn(&mut Draft, u8)| {
         let about = format!("{label} of the candidate");
         html! { <NumberChoice {label} {about} {now} {most} on_choose={edit(&state, &draft, set)} /> }
@@ -65,8 +68,8 @@ pub(crate) fn Candidates(props: &CandidatesProps) -> Html {
     html! {
         <div class="actions advice-candidates" role="group" aria-label="Your candidates">
             { number("N", draft.n, inputs.nodes(), |draft, n| draft.n = n) }
-            { number("R", draft.r, draft.n, |draft, r| draft.r = r) }
-            { number("W", draft.w, draft.n, |draft, w| draft.w = w) }
+            { number("R", draft.r, counted, |draft, r| draft.r = r) }
+            { number("W", draft.w, counted, |draft, w| draft.w = w) }
             <Choice id="tune-mode" label={Some("Quorum of the candidate")} of={modes.to_vec()} now={draft.mode.clone()}
                 on_choose={edit(&state, &draft, |draft, mode| draft.mode = mode)} />
             { tag::button("button", "Add a candidate", add) }
