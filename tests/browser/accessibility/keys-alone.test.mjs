@@ -112,6 +112,7 @@ journey("with the keyboard alone: settings, a load of clients, and a new run fro
   await choose(page, "Storage engine", "Append-only");
   await choose(page, "Reconciliation", "Last write");
   await push(page, "button", "Replay");
+  await push(page, "button", "Continue from the replay");
   assert.match(await text(page), /^dynamo 1\n[^]*\nsetup .*engine=log versions=lww\n[^]*workload clients=2/);
 });
 

@@ -70,15 +70,14 @@ journey("a new cluster starts from the current settings, or from those with whic
   assert.match(await text(page), /^setup .* loss=0.1 read-repair=off$/m);
 });
 
-journey("a replay on a smaller cluster names the actions that no longer apply", FREE, async ({ page }) => {
+journey("a replay on a cluster that lacks a crashed node is refused, with the reason", FREE, async ({ page }) => {
   await openAt(page, "setup nodes=5\nat 0s crash n5\nuntil 2s", 1_000_000);
   await tool(page, "Settings");
   await page.getByLabel("Nodes", { exact: true }).fill("3");
   await button(page, "Replay").click();
-  await page.getByText(/“crash n5” is refused: there is no n5/i).waitFor();
-  await button(page, "Continue from the replay").click();
-  await page.locator(".caption").getByText(/was rejected. There is no n5/).waitFor();
-  assert.match(await text(page), /nodes=3 .*\nat 0s crash n5\n/);
+  await page.locator(".notice").getByText(/cannot follow “crash n5”: there is no n5/).waitFor();
+  assert.equal(await button(page, "Continue from the replay").count(), 0);
+  assert.match(await text(page), /nodes=5 .*\nat 0s crash n5\n/);
 });
 
 journey("no list or menu shows a script keyword as a label", async ({ page }) => {
