@@ -76,7 +76,7 @@ enum Command {
     /// Combine the results of sharded sweeps
     Merge(experiment::merge::Arguments),
     /// Compare choices of N, R and W for your latencies, a failure and a latency target
-    Tune(tune::Arguments),
+    Tune(Box<tune::Arguments>),
     /// List the commands of scripts, with examples
     Commands,
     /// List the settings of scripts, with their defaults
