@@ -26,14 +26,14 @@ use std::ops::Deref;
 use std::rc::Rc;
 
 use dynamo_sim::history::{BranchTree, Place};
-use dynamo_sim::{Script, Time};
+use dynamo_sim::{Moment, Time};
 
 use crate::commands::what_if::WhatIf;
 use crate::course::exercise::Exercise;
 use crate::course::study::Study;
 use crate::document::activity::Activity;
 use crate::selection::why::Side;
-use crate::trace::shared::SharedRun;
+use crate::trace::shared::{AT_ONCE, SharedRun};
 pub(crate) use comparison::Comparison;
 pub(crate) use edit::Edit;
 use labels::Labelling;
@@ -107,20 +107,23 @@ impl Deref for Document {
     }
 }
 
-/// Simulates a script up to its horizon, and on to a time if that is later. A large run stays
-/// partial, for the session to load in slices, unless a lesson or an example needs all of it.
-fn simulate(script: Script, time: Time, activity: &Activity) -> SharedRun {
-    if !matches!(activity, Activity::Opened | Activity::Own) {
-        return SharedRun::play_beyond(script, time);
-    }
-    let run = SharedRun::begin(script);
-    if run.is_partial() || time <= run.known_until() { run } else { run.towards(time, u64::MAX) }
+/// The work that is simulated at once. A larger run stays partial, for the session to load in
+/// slices, unless a lesson or an example needs all of it.
+fn work_at_once(activity: &Activity) -> u64 {
+    if matches!(activity, Activity::Opened | Activity::Own) { AT_ONCE } else { u64::MAX }
 }
 
 impl Document {
-    /// Opens a run of a tree. A large one is simulated only in part.
-    pub(super) fn open(tree: BranchTree, place: Place, activity: Activity, opened: u32) -> Self {
-        let (run, tree) = (simulate(tree.script(place), Time::ZERO, &activity), Rc::new(tree));
+    /// Opens a run of a tree, to be shown at a time. A large one is simulated only in part.
+    pub(super) fn open(
+        tree: BranchTree,
+        place: Place,
+        time: Time,
+        activity: Activity,
+        opened: u32,
+    ) -> Self {
+        let run = SharedRun::begin(tree.script(place), time, work_at_once(&activity));
+        let tree = Rc::new(tree);
         let labelling = Rc::new(Labelling::of(&tree, place, &activity));
         let step_ids = Rc::new(StepIds::new(&tree));
         let document = Document(Contents {
@@ -149,6 +152,22 @@ impl Document {
         {
             other.run = run;
         }
+    }
+
+    /// The runs that are loaded before a moment is shown: its own, and its variant.
+    pub(crate) fn loaded_runs(&self) -> [&SharedRun; 2] {
+        [&self.run, self.run_of(Side::Variant)]
+    }
+
+    /// Of those that are simulated only in part, the one that is furthest behind.
+    pub(crate) fn partial_run(&self) -> Option<&SharedRun> {
+        let partial = self.loaded_runs().into_iter().filter(|run| run.is_partial());
+        partial.min_by_key(|run| run.known_until())
+    }
+
+    /// Whether one of them has yet to be simulated up to a moment.
+    pub(crate) fn is_unloaded(&self, moment: Moment) -> bool {
+        self.partial_run().is_some_and(|run| run.is_unloaded(moment))
     }
 
     /// The document with its second run simulated up to a time, unless it is that already.

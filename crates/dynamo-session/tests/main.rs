@@ -40,6 +40,7 @@ mod races;
 mod released;
 mod replaced;
 mod replay;
+mod resuming;
 mod rewording;
 mod screen;
 mod sentences;

@@ -223,10 +223,15 @@ impl Trace {
         wire::hash(self)
     }
 
-    /// The first `count` records, numbered as if the script had one more line at `index`, which is
-    /// given later.
-    pub fn prefix(&self, count: usize, index: u32) -> Trace {
-        let is_same = |segment: &&Segment| segment.last_line.is_none_or(|line| line < index);
+    /// The first `count` records, with the indexes that their lines have in another script.
+    /// The lines before `first_moved` keep theirs.
+    pub(crate) fn prefix(
+        &self,
+        count: usize,
+        first_moved: u32,
+        index_of: &dyn Fn(u32) -> u32,
+    ) -> Trace {
+        let is_same = |segment: &&Segment| segment.last_line.is_none_or(|line| line < first_moved);
         let whole = &self.full[..(count / SEGMENT).min(self.full.len())];
         let full: Vec<Segment> = whole.iter().take_while(is_same).cloned().collect();
         let kept_weight = full.iter().map(|segment| segment.weight).sum();
@@ -234,7 +239,7 @@ impl Trace {
         trace.close_oldest();
         self.show(trace.len(), count, |id, record| {
             let mut record = record.clone();
-            record.shift_line(index);
+            record.renumber(index_of);
             trace.record(id, record);
         });
         trace

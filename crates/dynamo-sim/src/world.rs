@@ -32,7 +32,7 @@ use dynamo_core::{
 };
 
 use crate::script::settings::Settings;
-use crate::script::{Command, MAX_TIME, Script, Setup, Trigger};
+use crate::script::{Command, MAX_TIME, Revision, Script, Setup, TimedLine, Trigger};
 use crate::time::{Moment, Time};
 use crate::trace::{EVENT_WORK, EventId, Loss, Record, Recorder, Refused, TraceEvent};
 use clients::Clients;
@@ -114,7 +114,7 @@ pub struct World<A = Node> {
     libraries: Map<ClientId, LibraryHost>,
     stopped: Stopped,
     flights: Flights,
-    scheduled: VecDeque<ScheduledLine>,
+    scheduled: VecDeque<TimedLine>,
     /// Lines that wait for a fact.
     waiting: Triggers,
     records: u32,
@@ -160,11 +160,8 @@ pub enum Progress {
     Full,
 }
 
-/// A line of the script that is given at a moment: its index, the moment, the command.
-type ScheduledLine = (u32, Moment, Command);
-
 /// Lines are given in the order of their moments, then of their indexes.
-fn schedule(scheduled: &mut VecDeque<ScheduledLine>, line: ScheduledLine) {
+fn schedule(scheduled: &mut VecDeque<TimedLine>, line: TimedLine) {
     let place = scheduled.partition_point(|(index, at, _)| (*at, *index) < (line.1, line.0));
     scheduled.insert(place, line);
 }
@@ -256,10 +253,28 @@ impl<A: Actor> World<A> {
 
     /// Adds a line as if the script had always had it. Its moment must not have passed.
     pub fn insert_line(&mut self, index: u32, at: Moment, command: Command) {
-        let shift = |line: &mut u32| *line += u32::from(*line >= index);
-        self.scheduled.iter_mut().for_each(|(line, ..)| shift(line));
-        self.waiting.indexes_mut().for_each(shift);
+        self.renumber(&|line| line + u32::from(line >= index));
         schedule(&mut self.scheduled, (index, at, command));
+    }
+
+    /// Continues as if it had always had a revised script. The two must not have parted yet.
+    pub(crate) fn revise(&mut self, revision: &Revision) {
+        self.scheduled.retain(|(line, ..)| revision.keeps(*line));
+        self.renumber(&|line| revision.index_of(line));
+        for line in &revision.added {
+            schedule(&mut self.scheduled, line.clone());
+        }
+    }
+
+    fn renumber(&mut self, index_of: &dyn Fn(u32) -> u32) {
+        let scheduled = self.scheduled.iter_mut().map(|(line, ..)| line);
+        let running = self.queue.events_mut().filter_map(|event| match event {
+            QueuedEvent::NextOfWorkload(workload) => Some(&mut workload.line),
+            _ => None,
+        });
+        for line in scheduled.chain(self.waiting.indexes_mut()).chain(running) {
+            *line = index_of(*line);
+        }
     }
 
     /// About how many bytes a copy of this world takes beside its trace.

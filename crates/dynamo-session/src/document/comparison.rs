@@ -1,10 +1,10 @@
 //! The second run of a comparison: another branch, or the same one under other settings.
 
-use dynamo_sim::history::{BranchTree, Place};
+use dynamo_sim::history::Place;
 use dynamo_sim::trace::Refused;
-use dynamo_sim::{Command, Moment, TraceEvent, transcript};
+use dynamo_sim::{Command, Moment, Time, TraceEvent, transcript};
 
-use super::Document;
+use super::{Document, work_at_once};
 use crate::commands::what_if::WhatIf;
 use crate::trace::shared::SharedRun;
 use crate::words::text;
@@ -24,26 +24,6 @@ pub struct Comparison {
 }
 
 impl Comparison {
-    /// Simulates another branch.
-    pub(super) fn of_branch(tree: &BranchTree, place: Place, is_first: bool) -> Self {
-        Comparison { place, run: SharedRun::play(tree.script(place)), is_first, variant: None }
-    }
-
-    /// Simulates the shown branch under other settings. Its commands keep their times.
-    pub(super) fn of_premise(
-        tree: &BranchTree,
-        place: Place,
-        premise: &WhatIf,
-    ) -> Result<Self, String> {
-        let premise =
-            premise.only_settings().ok_or("Under traffic, a replay can only change settings.")?;
-        let mut script = premise.apply(&tree.script(place))?;
-        // The checks that the user's run passes may fail here.
-        script.expect.clear();
-        let run = SharedRun::play(script);
-        Ok(Comparison { place, run, is_first: false, variant: Some(premise) })
-    }
-
     /// Gives a variant the command that has been added to the branch at `place`.
     pub(super) fn follow(&mut self, place: Place, at: Moment, command: &Command) {
         let Some(premise) = &self.variant else { return };
@@ -56,6 +36,33 @@ impl Comparison {
 }
 
 impl Document {
+    /// Simulates a branch to compare with.
+    pub(super) fn other_branch(&self, place: Place, is_first: bool) -> Comparison {
+        let run = self.second_run().revised(self.tree.script(place), Time::ZERO, u64::MAX);
+        Comparison { place, run, is_first, variant: None }
+    }
+
+    /// Simulates the shown branch under other settings. Its commands keep their times.
+    pub(super) fn varied(&self, premise: &WhatIf) -> Result<Comparison, String> {
+        let premise =
+            premise.only_settings().ok_or("Under traffic, a replay can only change settings.")?;
+        let mut script = premise.apply(&self.tree.script(self.place))?;
+        // The checks that the user's run passes may fail here.
+        script.expect.clear();
+        let work = work_at_once(&self.activity);
+        let run = self.second_run().revised(
+            script,
+            self.run.known_until().max(self.run.end_of_loading()),
+            work,
+        );
+        Ok(Comparison { place: self.place, run, is_first: false, variant: Some(premise) })
+    }
+
+    /// The run from which a new second run most likely resumes.
+    fn second_run(&self) -> &SharedRun {
+        self.comparison.as_ref().map_or(&self.run, |other| &other.run)
+    }
+
     /// Says which command of the user's the variant cannot have.
     pub(crate) fn why_variant_cannot_follow(&self) -> Option<String> {
         why_replay_cannot_follow(&self.comparison.as_ref()?.run, &self.run, self.variant()?)

@@ -10,12 +10,11 @@ use dynamo_sim::script::{Line, Trigger};
 use dynamo_sim::{Command, Moment, Script, Time};
 
 use super::comparison::Comparison;
-use super::{Contents, Document, branching, simulate};
+use super::{Contents, Document, branching, work_at_once};
 use crate::commands::what_if::WhatIf;
 use crate::document::activity::Activity;
 use crate::selection::look::Look;
 use crate::trace::problems::{refusals, refused};
-use crate::trace::shared::SharedRun;
 use crate::words;
 
 /// More commands than this are simulated in one replay instead of one after the other.
@@ -123,7 +122,7 @@ impl Document {
             }
             Edit::Compare(place) => next.compare(place),
             Edit::Vary(premise) => {
-                next.0.comparison = Some(Comparison::of_premise(&self.tree, self.place, &premise)?);
+                next.0.comparison = Some(self.varied(&premise)?);
                 if let Some(why) = next.why_variant_cannot_follow() {
                     return Err(why);
                 }
@@ -185,7 +184,7 @@ impl Document {
         }
         if let Some((last, _)) = commands.last().filter(|_| commands.len() > FEW) {
             let known = self.run.known_until().max(last.time);
-            self.0.run = SharedRun::play_beyond(self.tree.script(self.place), known);
+            self.0.run = self.run.revised(self.tree.script(self.place), known, u64::MAX);
         }
         self.check_accepted(commands)
     }
@@ -248,23 +247,22 @@ impl Document {
 
     /// Replays the shown run and its comparison from a changed tree.
     fn replace(&mut self, new: BranchTree, shown: Place) {
-        let Contents { tree, place, run, comparison, .. } = &mut self.0;
-        let has_same_places = new.branches().len() == tree.branches().len();
-        *comparison = comparison.take().and_then(|other| match &other.variant {
-            Some(premise) => Comparison::of_premise(&new, shown, premise).ok(),
-            None => {
-                has_same_places.then(|| Comparison::of_branch(&new, other.place, other.is_first))
-            }
+        let has_same_places = new.branches().len() == self.tree.branches().len();
+        self.0.run = self.run.revised(new.script(shown), self.run.known_until(), u64::MAX);
+        self.0.tree = Rc::new(new);
+        self.0.place = shown;
+        self.0.comparison = self.comparison.as_ref().and_then(|other| match &other.variant {
+            Some(premise) => self.varied(premise).ok(),
+            None => has_same_places.then(|| self.other_branch(other.place, other.is_first)),
         });
-        *run = SharedRun::play_beyond(new.script(shown), run.known_until());
-        (*tree, *place) = (Rc::new(new), shown);
     }
 
     fn show(&mut self, shown: Place) {
-        let Contents { tree, place, run, comparison, activity, .. } = &mut self.0;
-        (*place, *run) = (shown, simulate(tree.script(shown), Time::ZERO, activity));
-        if let Some(premise) = comparison.as_ref().and_then(|it| it.variant.as_ref()) {
-            *comparison = Comparison::of_premise(tree, shown, premise).ok();
+        let work = work_at_once(&self.activity);
+        self.0.run = self.run.revised(self.tree.script(shown), Time::ZERO, work);
+        self.0.place = shown;
+        if let Some(premise) = self.variant() {
+            self.0.comparison = self.varied(premise).ok();
         }
     }
 
@@ -291,7 +289,7 @@ impl Document {
 
     fn compare(&mut self, place: Place) {
         let is_first = self.row(place) < self.row(self.place);
-        self.0.comparison = Some(Comparison::of_branch(&self.tree, place, is_first));
+        self.0.comparison = Some(self.other_branch(place, is_first));
     }
 
     fn swap(&mut self) {

@@ -5,11 +5,10 @@ use std::rc::Rc;
 use dynamo_sim::Time;
 use dynamo_sim::history::{BranchTree, Place};
 
-use super::comparison::Comparison;
 use super::labels::Labelling;
 use super::step_ids::StepIds;
 use super::unapplied::Unapplied;
-use super::{Contents, Document, Identity, simulate};
+use super::{Contents, Document, Identity, work_at_once};
 use crate::commands::what_if::WhatIf;
 use crate::document::activity::Activity;
 
@@ -39,8 +38,8 @@ impl Shelved {
         }
     }
 
-    /// Simulates its runs again.
-    pub(crate) fn restore(&self) -> Document {
+    /// Simulates its runs again, from where they part from those of the open document.
+    pub(crate) fn restore(&self, open: &Document) -> Document {
         let Shelved {
             tree,
             place,
@@ -54,16 +53,13 @@ impl Shelved {
             step_ids,
             unapplied,
         } = self.clone();
-        let run = simulate(tree.script(place), run, &activity);
-        let comparison = comparison.and_then(|(other, is_first, variant)| match variant {
-            None => Some(Comparison::of_branch(&tree, other, is_first)),
-            Some(premise) => Comparison::of_premise(&tree, place, &premise).ok(),
-        });
-        let document = Document(Contents {
+        let run = open.run.revised(tree.script(place), run, work_at_once(&activity));
+        let mut document = Document(Contents {
             tree,
             place,
             run,
-            comparison,
+            // The second run resumes from this one, and then replaces it.
+            comparison: open.comparison.clone(),
             activity,
             opened,
             is_edited,
@@ -71,6 +67,10 @@ impl Shelved {
             labelling,
             step_ids,
             unapplied,
+        });
+        document.0.comparison = comparison.and_then(|(other, is_first, variant)| match variant {
+            None => Some(document.other_branch(other, is_first)),
+            Some(premise) => document.varied(&premise).ok(),
         });
         document.label_versions();
         document

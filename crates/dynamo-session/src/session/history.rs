@@ -114,9 +114,12 @@ impl Session {
     }
 
     pub(super) fn restore(&mut self, snapshot: &Snapshot) {
-        self.set_document(snapshot.document.restore(), Player::at(snapshot.position.clone()));
+        self.set_document(
+            snapshot.document.restore(&self.document),
+            Player::at(snapshot.position.clone()),
+        );
         self.parts.selection = snapshot.selection.clone();
-        if self.player.stop().is_some() && !self.document.run.is_unloaded(self.playhead()) {
+        if self.player.stop().is_some() && !self.document.is_unloaded(self.playhead()) {
             self.present();
         }
     }

@@ -1,7 +1,7 @@
 //! Adds the commands of "Recover all" as one change, and plays them.
 
 use dynamo_core::Duration;
-use dynamo_sim::{Command, Moment};
+use dynamo_sim::{Command, Moment, Time};
 
 use super::Session;
 use crate::commands::plan::Plan;
@@ -9,7 +9,6 @@ use crate::course::lecture::script_until;
 use crate::document::Edit;
 use crate::status::recovery;
 use crate::trace::order;
-use crate::trace::shared::SharedRun;
 use crate::trace::stops::Stop;
 
 impl Session {
@@ -58,7 +57,7 @@ impl Session {
     fn recovery_plan(&self) -> Plan {
         let (run, now) = (&self.document.run, self.playhead());
         if order::last_command(run) > now {
-            return recovery::plan(&SharedRun::play(script_until(run, now)), now);
+            return recovery::plan(&run.revised(script_until(run, now), Time::ZERO, u64::MAX), now);
         }
         recovery::plan(run, now)
     }

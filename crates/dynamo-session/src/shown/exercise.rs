@@ -74,7 +74,7 @@ pub fn labels(outline: &Outline, exercise: usize, run: &SharedRun) -> Option<Vec
         (outline.markdown(run).parse::<Lesson>().ok()?, outline.section_of(exercise));
     let step = lesson.steps.get(section)?;
     let Act::Goal(goal) = &step.act else { return None };
-    let run = SharedRun::play_beyond(lesson.script_at(section), goal.from.time);
+    let run = SharedRun::begin(lesson.script_at(section), goal.from.time, u64::MAX);
     let view = run.get().view_at(goal.from);
     Some(controls(step, &run, &view, &Entries::new()).into_iter().map(|(label, _)| label).collect())
 }

@@ -152,8 +152,8 @@ impl Report {
         let needed = chosen.map(|fault| fault.until.unwrap_or(fault.from)).unwrap_or_default();
         let mut until = now.max(drawn).max(needed).min(session.pictured_run().limit());
         // A large run is simulated in slices, and its chart grows with them.
-        if session.document.run.is_partial() {
-            until = until.min(session.document.run.known_until());
+        if let Some(run) = session.document.partial_run() {
+            until = until.min(run.known_until());
         }
         Extent { period, now, until }
     }

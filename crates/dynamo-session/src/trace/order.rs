@@ -123,7 +123,7 @@ pub(crate) fn overrun(run: &SharedRun, from: Moment, next: Moment) -> Option<Mom
         let mut script = run.get().script().clone();
         script.lines.retain(|it| !matches!(it.trigger, Trigger::At(at) if at >= next));
         script.until = Some(next.time);
-        result(&SharedRun::play(script), from, next)
+        result(&run.revised(script, Time::ZERO, u64::MAX), from, next)
     })
 }
 

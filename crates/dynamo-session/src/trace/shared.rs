@@ -1,5 +1,8 @@
 //! A run that all components share, with its index.
 
+mod readings;
+mod revising;
+
 use std::cell::{Ref, RefCell};
 use std::rc::{Rc, Weak};
 
@@ -21,16 +24,12 @@ use dynamo_sim::world::{MAX_RECORDS, MAX_WORK};
 use dynamo_sim::{Command, Moment, Run, Script, Time, View};
 
 use crate::trace::index::{LogRow, RunIndex};
+use readings::Readings;
 
 /// How far ahead a run with live traffic is simulated. More at once would stall playback.
 const LIVE_SLICE: Duration = Duration::seconds(1);
 /// The work that an action does at once. The rest of a larger run is simulated in slices.
-const AT_ONCE: u64 = 200_000 * EVENT_WORK;
-/// The records between two saved readings.
-const SAVE_EVERY: usize = 10_000;
-
-/// What had been read from the beginning of a trace. After a command, reading resumes there.
-type Reading = (Rc<RunIndex>, Rc<Health>);
+pub(crate) const AT_ONCE: u64 = 200_000 * EVENT_WORK;
 
 /// For whom All keys and Gossip are drawn.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -51,9 +50,10 @@ pub struct SharedRun {
     /// Where the keys were when that was last asked.
     placement: Rc<RefCell<Placement>>,
     admission: Rc<RefCell<Admission>>,
-    /// The last two readings. The later one can be ahead of the playhead.
-    saved: Rc<RefCell<Vec<Reading>>>,
-    /// The run before the last command, and the number of records that both have.
+    readings: Rc<RefCell<Readings>>,
+    /// The time up to which it is loaded, if that is after its horizon.
+    goal: Time,
+    /// The run before the last change, and the number of records that both have.
     origin: (Weak<RefCell<Run>>, usize),
 }
 
@@ -72,33 +72,16 @@ impl SharedRun {
 
     fn of(run: Run, index: RunIndex) -> Self {
         let health = Rc::new(RefCell::new(Health::new(&run.script().setup)));
-        let (run, saved) = (Rc::new(RefCell::new(run)), Rc::default());
-        let (placement, admission, origin) = Default::default();
-        SharedRun { run, index: Rc::new(index), health, placement, admission, saved, origin }
-    }
-
-    /// The same run with one more command.
-    pub(crate) fn with_command(&self, at: Moment, command: Command) -> Self {
-        let common = self.get().trace().count_before(at);
-        let mut run = self.get().until_act(at, command);
-        let end = self.get().known_until().max(run.script().horizon());
-        run.approach_within(end, usize::MAX, run.work() + AT_ONCE);
-        let admission = Rc::new(RefCell::new(self.admission.borrow().up_to(common)));
-        let origin = (Rc::downgrade(&self.run), common);
-
-        let is_common = |it: &&Reading| it.0.records().max(it.1.audit().records()) <= common;
-        let (mut index, mut health) = match self.saved.borrow().iter().rfind(is_common) {
-            Some((index, health)) => (RunIndex::clone(index), Health::clone(health)),
-            None => (RunIndex::default(), Health::new(&run.script().setup)),
-        };
-        index.resume(&mut run, common);
-        health.follow(run.trace(), common);
-        let saved = vec![(Rc::new(index.clone()), Rc::new(health.clone()))];
-        index.read_on(&mut run);
-        let next = SharedRun { admission, origin, ..SharedRun::of(run, index) };
-        next.health.replace(health);
-        next.saved.replace(saved);
-        next
+        SharedRun {
+            run: Rc::new(RefCell::new(run)),
+            index: Rc::new(index),
+            health,
+            placement: Rc::default(),
+            admission: Rc::default(),
+            readings: Rc::default(),
+            goal: Time::ZERO,
+            origin: Default::default(),
+        }
     }
 
     /// Takes over the comments of a script. No earlier state may share the run.
@@ -121,39 +104,31 @@ impl SharedRun {
         copy
     }
 
-    fn save_reading(&self) {
-        let mut saved = self.saved.borrow_mut();
-        if self.index.records() >= saved.last().map_or(0, |it| it.0.records()) + SAVE_EVERY {
-            let older = saved.len().saturating_sub(1);
-            saved.drain(..older);
-            saved.push((self.index.clone(), Rc::new(self.health.borrow().clone())));
-        }
-    }
-
     /// Plays a script up to its horizon.
     pub fn play(script: Script) -> Self {
-        SharedRun::play_beyond(script, Time::ZERO)
+        SharedRun::begin(script, Time::ZERO, u64::MAX)
     }
 
-    /// Plays a script up to its horizon, and on to this time if that is later.
-    pub(crate) fn play_beyond(script: Script, time: Time) -> Self {
-        let time = time.max(script.horizon());
-        let (mut run, mut index) = (Run::begin(script), RunIndex::default());
-        index.follow(&mut run, time, u64::MAX);
-        SharedRun::of(run, index)
+    /// Plays a script up to its horizon, and on to a time if that is later. It stays partial if
+    /// that takes more than this much work.
+    pub(crate) fn begin(script: Script, time: Time, work: u64) -> Self {
+        SharedRun { goal: time, ..SharedRun::new(Run::begin(script)) }.load_on(work)
     }
 
-    /// Plays a script up to its horizon, unless that is too much work.
-    pub fn begin(script: Script) -> Self {
-        let horizon = script.horizon();
-        let (mut run, mut index) = (Run::begin(script), RunIndex::default());
-        index.follow(&mut run, horizon, AT_ONCE);
-        SharedRun::of(run, index)
+    /// Plays on towards the end of loading, by about this much work at most.
+    pub(crate) fn load_on(self, work: u64) -> Self {
+        let end = self.end_of_loading();
+        self.towards(end, work)
     }
 
-    /// Whether it has yet to be played up to its horizon.
+    /// The time up to which it is loaded.
+    pub(crate) fn end_of_loading(&self) -> Time {
+        self.horizon().max(self.goal)
+    }
+
+    /// Whether it has yet to be played up to its horizon, or to the later time that it was begun for.
     pub(crate) fn is_partial(&self) -> bool {
-        self.known_until() < self.horizon().min(self.limit())
+        self.known_until() < self.end_of_loading().min(self.limit())
     }
 
     /// Whether a moment is in the part of such a run that has yet to be simulated.
@@ -161,18 +136,17 @@ impl SharedRun {
         self.is_partial() && moment.time > self.known_until()
     }
 
-    /// How near it is to its horizon or to a limit, whichever is nearer.
+    /// How near it is to the end of loading or to a limit, whichever is nearer.
     pub fn percent(&self) -> u64 {
-        let time = 100 * self.known_until().as_micros() / self.horizon().as_micros().max(1);
+        let time = 100 * self.known_until().as_micros() / self.end_of_loading().as_micros().max(1);
         let records = 100 * self.index().records() as u64 / u64::from(MAX_RECORDS);
         time.max(records).max(100 * self.get().work() / MAX_WORK)
     }
 
     /// Plays on towards a time, by about this much work at most.
-    pub(crate) fn towards(self, time: Time, work: u64) -> Self {
-        let mut index = RunIndex::clone(&self.index);
-        index.follow(&mut self.run.borrow_mut(), time, work);
-        SharedRun { index: Rc::new(index), ..self }
+    pub(crate) fn towards(mut self, time: Time, work: u64) -> Self {
+        Rc::make_mut(&mut self.index).follow(&mut self.run.borrow_mut(), time, work);
+        self
     }
 
     /// The run itself. Drop the borrow soon: playing on needs the run alone.
@@ -388,7 +362,7 @@ impl SharedRun {
             true => LIVE_SLICE,
             false => Duration::micros((known.as_micros() / 4).max(2_000_000)),
         };
-        self.save_reading();
+        self.readings.borrow_mut().save_if_due(&self.index, &self.health.borrow());
         let target = (time + slice).min(MAX_TIME);
         let mut index = RunIndex::clone(&self.index);
         index.follow(&mut run, time.min(MAX_TIME), u64::MAX);

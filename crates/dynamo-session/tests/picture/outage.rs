@@ -42,7 +42,7 @@ impl Cluster {
 
     fn placement(&self, client: ClientId) -> Placement {
         let now = self.0.known_until();
-        let run = SharedRun::play_beyond(self.0.script().clone(), now);
+        let run = SharedRun::begin(self.0.script().clone(), now, u64::MAX);
         let view = run.get().view_at(Moment::end_of(now));
         run.placement(&view, Some(client)).clone()
     }

@@ -59,7 +59,7 @@ fn traffic_plays_in_real_time_and_no_action_stops_it() {
     assert_eq!(replayed.notice, None);
     assert_eq!(report(&replayed).runs[0].1, report(&session).runs[0].1);
     let (run, until) = (&session.document.run, session.document.run.known_until());
-    let anew = SharedRun::play_beyond(run.get().script().clone(), until);
+    let anew = SharedRun::begin(run.get().script().clone(), until, u64::MAX);
     assert_eq!(
         (anew.index().steps.all(), anew.index().steps.cues()),
         (run.index().steps.all(), run.index().steps.cues())

@@ -76,9 +76,9 @@ impl Admission {
         let checkpoint = run.checkpoints.before(records);
         let useful = checkpoint.map_or(0, |it| it.records)..=records;
         self.world.take_if(|(point, _)| !useful.contains(point));
-        let (point, world) = self.world.get_or_insert_with(|| match checkpoint {
-            Some(checkpoint) => (0, checkpoint.world()),
-            None => (0, World::new(run.script(), &mut Discard)),
+        let (point, world) = self.world.get_or_insert_with(|| {
+            let resumed = checkpoint.and_then(|checkpoint| checkpoint.world(run.script()));
+            (0, resumed.unwrap_or_else(|| World::new(run.script(), &mut Discard)))
         });
         *point = records;
         while world.records() < records && world.step(MAX_TIME, &mut Discard) == Progress::Stepped {

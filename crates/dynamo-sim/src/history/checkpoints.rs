@@ -1,23 +1,23 @@
-//! Checkpoints of a run, so that neither seeking nor a command in the past begins at the first event.
+//! Checkpoints of a run, so that neither seeking nor a changed script begins at the first event.
 
 use dynamo_core::Shared;
 
-use crate::script::Command;
+use crate::script::{Revision, Script};
 use crate::time::Moment;
 use crate::view::View;
 use crate::world::World;
 
 /// Records between two checkpoints, at first.
 pub(super) const CHECKPOINT_EVERY: usize = 1_000;
-/// The same after a command before the first checkpoint: another one is likely to follow.
+/// The same after a change before the first checkpoint: another one is likely to follow.
 pub(super) const CHECKPOINT_EVERY_AFTER_COMMAND: usize = 100;
 /// The most checkpoints of a run. Beyond it, every second one is dropped.
 const MOST_CHECKPOINTS: usize = 64;
 /// About how many bytes they may take. Beyond it, every second one is dropped, too.
 const CHECKPOINT_BYTES: usize = 32 << 20;
 
-/// Copies of the world and the view along a run, in order. Seeking, and playing a run again with one
-/// more command, begin at the last one before the place.
+/// Copies of the world and the view along a run, in order. Seeking, and playing a changed
+/// script, begin at the last one before the place.
 #[derive(Clone, Debug)]
 pub(super) struct Checkpoints {
     kept: Vec<Checkpoint>,
@@ -32,19 +32,18 @@ pub(super) struct Checkpoint {
     pub records: usize,
     /// Shared between a run and those that branch from it later.
     pub state: Shared<(World, View)>,
-    /// Commands that were added to the run since the copy was made.
-    later: Vec<(u32, Moment, Command)>,
+    /// The script that this world follows. That of the run may have been revised since.
+    script: Shared<Script>,
     bytes: usize,
 }
 
 impl Checkpoint {
-    /// The world there, with the commands that were added since.
-    pub(crate) fn world(&self) -> World {
+    /// The world there, for a script whose run is the same up to there.
+    pub(crate) fn world(&self, script: &Script) -> Option<World> {
+        let revision = Revision::between(&self.script, script)?;
         let mut world = self.state.0.clone();
-        for (index, at, command) in &self.later {
-            world.insert_line(*index, *at, command.clone());
-        }
-        world
+        world.revise(&revision);
+        Some(world)
     }
 }
 
@@ -65,11 +64,11 @@ impl Checkpoints {
     }
 
     /// Adds a copy behind the others.
-    pub(crate) fn add(&mut self, records: usize, world: World, view: View) {
+    pub(crate) fn add(&mut self, records: usize, script: Shared<Script>, world: World, view: View) {
         let bytes = world.weight() + view.weight(self.kept.last().map(|last| &last.state.1));
         self.bytes += bytes;
         let state = Shared::new((world, view));
-        self.kept.push(Checkpoint { records, state, later: Vec::new(), bytes });
+        self.kept.push(Checkpoint { records, state, script, bytes });
         while self.kept.len() > MOST_CHECKPOINTS
             || (self.bytes > CHECKPOINT_BYTES && self.kept.len() > 1)
         {
@@ -82,11 +81,10 @@ impl Checkpoints {
             self.bytes = self.kept.iter().map(|checkpoint| checkpoint.bytes).sum();
         }
     }
-    /// Tells all worlds of a command that was added at this line.
-    pub(crate) fn insert_line(&mut self, index: u32, at: Moment, command: &Command) {
-        for checkpoint in &mut self.kept {
-            checkpoint.later.push((index, at, command.clone()));
-        }
+
+    /// The last one whose world has not reached a moment.
+    pub(crate) fn earlier_than(&self, moment: Moment) -> Option<&Checkpoint> {
+        self.kept.iter().rfind(|checkpoint| checkpoint.state.0.moment() < moment)
     }
 
     /// Those with at most this many records before them.

@@ -3,7 +3,7 @@
 use dynamo_core::{Duration, RequestId, Ring, Shared};
 
 use super::checkpoints::{CHECKPOINT_EVERY, CHECKPOINT_EVERY_AFTER_COMMAND, Checkpoints};
-use crate::script::{Command, MAX_TIME, Script};
+use crate::script::{Command, MAX_TIME, Revision, Script};
 use crate::time::{Moment, Time};
 use crate::trace::{Ended, EventId, Record, Refused, Trace, TraceEvent};
 use crate::view::{Labels, View};
@@ -16,7 +16,7 @@ pub const MAX_BYTES: usize = 96 << 20;
 /// A simulated cluster: its script, and the trace of the events simulated so far.
 #[derive(Clone, Debug)]
 pub struct Run {
-    script: Script,
+    script: Shared<Script>,
     world: World,
     trace: Trace,
     ring: Shared<Ring>,
@@ -47,6 +47,7 @@ impl Run {
         let checkpoints = Checkpoints::new(every);
         let known_until = Time::ZERO;
         let labels = Labels::default();
+        let script = Shared::new(script);
         let mut run =
             Run { script, world, trace, ring, known_until, full: false, labels, checkpoints };
         run.play_to(Time::ZERO, usize::MAX);
@@ -62,7 +63,7 @@ impl Run {
     #[doc(hidden)]
     pub fn prolong(&mut self, time: Time) {
         if time > self.script.horizon() {
-            self.script.until = Some(time);
+            Shared::make_mut(&mut self.script).until = Some(time);
         }
         self.extend_to(self.script.horizon());
     }
@@ -125,46 +126,63 @@ impl Run {
         let records = self.trace.len();
         let mut cursor = self.cursor_near(records);
         cursor.fold_to(&self.trace, records);
-        self.checkpoints.add(records, self.world.clone(), cursor.view);
+        self.checkpoints.add(records, self.script.clone(), self.world.clone(), cursor.view);
     }
 
     /// The same run with one more command. Later commands stay. Only what follows the last checkpoint
     /// before it is played again.
     pub fn with_act(&self, at: Moment, command: Command) -> Run {
-        let mut run = self.until_act(at, command);
+        let mut script = self.script().clone();
+        script.insert(at, command);
+        let mut run = self.revised(script, Moment::end_of(MAX_TIME));
         run.extend_to(self.known_until.max(run.script.horizon()));
         run
     }
 
-    /// The same, played only up to the command's instant.
+    /// The run of another script, at the last checkpoint before the two part and before `latest`.
     #[doc(hidden)]
-    pub fn until_act(&self, at: Moment, command: Command) -> Run {
-        let mut script = self.script.clone();
-        let index = script.insert(at, command.clone()) as u32;
-        let end = at.time.min(self.known_until.max(script.horizon()));
-        // For a command at the moment of a checkpoint, that checkpoint is too late.
-        let passed = self.trace.count_before(at);
-        let Some(from) = self.checkpoints.before(passed) else {
-            let mut run = Run::with_checkpoints(script, CHECKPOINT_EVERY_AFTER_COMMAND);
-            run.extend_to(end);
-            return run;
+    pub fn revised(&self, script: Script, latest: Moment) -> Run {
+        let Some(revision) = Revision::between(&self.script, &script) else {
+            return Run::begin(script);
         };
-        let mut checkpoints = self.checkpoints.up_to(from.records);
-        checkpoints.insert_line(index, at, &command);
-        let mut world = from.world();
-        world.insert_line(index, at, command);
+        let Some(world) = self.world_before(revision.parting.min(latest), &script, &revision)
+        else {
+            return Run::with_checkpoints(script, CHECKPOINT_EVERY_AFTER_COMMAND);
+        };
+        let first_moved = revision.first_moved().unwrap_or(u32::MAX);
         let mut run = Run {
-            script,
-            world,
-            trace: self.trace.prefix(from.records, index),
+            script: Shared::new(script),
+            trace: self.trace.prefix(world.records(), first_moved, &|line| revision.index_of(line)),
             ring: self.ring.clone(),
-            known_until: Time::ZERO,
+            // The world's own instant may be incomplete.
+            known_until: Time(world.moment().time.0.saturating_sub(1)),
             full: false,
             labels: Labels::default(),
-            checkpoints,
+            checkpoints: self.checkpoints.up_to(world.records()),
+            world,
         };
-        run.play_to(end, usize::MAX);
+        // Every run knows its first instant.
+        if run.world.moment().time == Time::ZERO {
+            run.play_to(Time::ZERO, usize::MAX);
+        }
         run
+    }
+
+    /// How many of its records before `latest` the run of another script is sure to have too.
+    #[doc(hidden)]
+    pub fn records_in_common(&self, script: &Script, latest: Moment) -> usize {
+        let revision = Revision::between(&self.script, script);
+        revision.map_or(0, |revision| self.trace.count_before(revision.parting.min(latest)))
+    }
+
+    /// The latest world before a moment, for a revised script. The present one is a checkpoint too.
+    fn world_before(&self, moment: Moment, script: &Script, revision: &Revision) -> Option<World> {
+        if self.world.moment() >= moment {
+            return self.checkpoints.earlier_than(moment)?.world(script);
+        }
+        let mut world = self.world.clone();
+        world.revise(revision);
+        Some(world)
     }
 
     /// Executes a command one microsecond after [`Run::known_until`]. For a client request, it
@@ -204,13 +222,13 @@ impl Run {
     /// Adds a line just after what is known, and returns its index.
     fn add_line(&mut self, command: Command) -> u32 {
         let at = Moment::at(self.known_until + Duration::micros(1));
-        let index = self.script.insert(at, command.clone());
+        let index = Shared::make_mut(&mut self.script).insert(at, command.clone());
         let line = index as u32;
         if index + 1 < self.script.lines.len() {
             // Lines that waited for a fact may stand behind it and have been given already.
-            self.trace = self.trace.prefix(self.trace.len(), line);
+            let index_of = |other| other + u32::from(other >= line);
+            self.trace = self.trace.prefix(self.trace.len(), line, &index_of);
         }
-        self.checkpoints.insert_line(line, at, &command);
         self.world.insert_line(line, at, command);
         line
     }
@@ -218,9 +236,10 @@ impl Run {
     /// Takes over the comments of a script with the same lines. Comments never change the trace.
     #[doc(hidden)]
     pub fn annotate(&mut self, from: &Script) {
-        self.script.about.clone_from(&from.about);
-        self.script.closing.clone_from(&from.closing);
-        for (line, other) in self.script.lines.iter_mut().zip(&from.lines) {
+        let script = Shared::make_mut(&mut self.script);
+        script.about.clone_from(&from.about);
+        script.closing.clone_from(&from.closing);
+        for (line, other) in script.lines.iter_mut().zip(&from.lines) {
             line.comments.clone_from(&other.comments);
         }
     }

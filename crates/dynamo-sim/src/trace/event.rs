@@ -452,12 +452,12 @@ impl Record {
         }
     }
 
-    /// Renumbers the line for one more line at `index`.
-    pub(super) fn shift_line(&mut self, index: u32) {
+    /// Gives that line the index that it has in another script.
+    pub(super) fn renumber(&mut self, index_of: &dyn Fn(u32) -> u32) {
         if let TraceEvent::CommandApplied { line, .. } | TraceEvent::CommandRefused { line, .. } =
             &mut self.event
         {
-            *line += u32::from(*line >= index);
+            *line = index_of(*line);
         }
     }
 }

@@ -143,6 +143,11 @@ impl<T> EventQueue<T> {
         self.places.len() - self.free.len()
     }
 
+    /// The pending events, in no particular order.
+    pub(crate) fn events_mut(&mut self) -> impl Iterator<Item = &mut T> {
+        self.places.iter_mut().filter_map(|place| place.event.as_mut())
+    }
+
     /// The time of the next event.
     pub(crate) fn next_time(&mut self) -> Option<Time> {
         self.next().map(Due::time)

@@ -16,7 +16,8 @@ const FIRST_NUMBER: u32 = 10_001;
 #[derive(Clone, Copy, Debug)]
 pub(super) struct RunningWorkload {
     workload: Workload,
-    line: u32,
+    /// Its index in the script.
+    pub(super) line: u32,
     cause: EventId,
     began: Time,
     index: u32,
