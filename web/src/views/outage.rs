@@ -40,6 +40,7 @@ fn button(
     dispatch: &Dispatch,
     class: &'static str,
     text: String,
+    name: Option<String>,
     key: &Key,
     then: Option<OperationCommand>,
 ) -> Html {
@@ -52,20 +53,22 @@ fn button(
             dispatch.dispatch(Action::InTurn(UserInput::Request(request)));
         }
     });
-    html! { <button type="button" {class} {title} {onclick}>{ text }</button> }
+    html! { <button type="button" {class} {title} aria-label={name} {onclick}>{ text }</button> }
 }
 
-/// A cell with a count, which leads to a key if there is one.
-fn count(dispatch: &Dispatch, text: String, key: Option<&Key>) -> Html {
+/// A cell with a count, which leads to a key if there is one. Several cells can have the same
+/// number, so the button's name also says what is counted.
+fn count(dispatch: &Dispatch, text: String, counted: &str, key: Option<&Key>) -> Html {
+    let name = format!("{text} ({counted})");
     let content = match key {
-        Some(key) => button(dispatch, "link", text, key, None),
+        Some(key) => button(dispatch, "link", text, Some(name), key, None),
         None => text.into(),
     };
     html! { <td>{ content }</td> }
 }
 
-fn row(name: String, [first, second]: [Html; 2]) -> Html {
-    html! { <tr><th scope="row">{ name }</th>{ first }{ second }</tr> }
+fn row(key: usize, name: String, [first, second]: [Html; 2]) -> Html {
+    html! { <tr key={key}><th scope="row">{ name }</th>{ first }{ second }</tr> }
 }
 
 fn risks(view: &View, inventory: &Inventory, outage: &Outage, dispatch: &Dispatch) -> Html {
@@ -85,8 +88,10 @@ fn risks(view: &View, inventory: &Inventory, outage: &Outage, dispatch: &Dispatc
             Risk::Full => format!("all {n}"),
             _ => continue,
         };
-        let count = count(dispatch, keys.to_string(), outage.example(inventory, risk));
-        rows.push(row(name, [bar(risk_class(risk), keys, most), count]));
+        let counted = format!("copies: {name}");
+        let count = count(dispatch, keys.to_string(), &counted, outage.example(inventory, risk));
+        // Rows come and go during playback, and the others keep their buttons.
+        rows.push(row(risk as usize, name, [bar(risk_class(risk), keys, most), count]));
     }
     let title = match outage.is_partition {
         true => format!("Keys by copies that {} can reach", outage.client),
@@ -102,12 +107,14 @@ fn working(view: &View, inventory: &Inventory, outage: &Outage, dispatch: &Dispa
     let find = |of: &Predictions, wanted| {
         Some(&inventory.spokes[of.0.iter().position(|it| *it == wanted)?].key)
     };
-    let cell = |it: &Predictions| {
-        count(
-            dispatch,
-            working_keys(it),
-            find(it, Prediction::Works).or(find(it, Prediction::Uncertain)),
-        )
+    let cells = |request: &str, by_mode: &[Predictions; 2]| {
+        [0, 1].map(|column| {
+            let predictions = &by_mode[column];
+            let example =
+                find(predictions, Prediction::Works).or(find(predictions, Prediction::Uncertain));
+            let counted = format!("a {} {request} works", MODES[column]);
+            count(dispatch, working_keys(predictions), &counted, example)
+        })
     };
     let head = |it: Strictness| {
         let (class, on) = if it == mode { ("is-on", " (on)") } else { ("", "") };
@@ -141,7 +148,7 @@ fn working(view: &View, inventory: &Inventory, outage: &Outage, dispatch: &Dispa
             needed: None,
             strictness: Some(MODES[column]).filter(|it| *it != mode),
         };
-        button(dispatch, "button", "Get one of them".into(), key, Some(request))
+        button(dispatch, "button", "Get one of them".into(), None, key, Some(request))
     });
     let send = dispatch.clone();
     let is_free = dispatch.session().offers().shortcuts;
@@ -156,8 +163,8 @@ fn working(view: &View, inventory: &Inventory, outage: &Outage, dispatch: &Dispa
                 <caption>{ format!("Keys that work now, of {}", outage.risks.len()) }</caption>
                 <thead><tr><td />{ head(MODES[0]) }{ head(MODES[1]) }</tr></thead>
                 <tbody>
-                    { row(format!("put, W = {w}"), all.puts.each_ref().map(cell)) }
-                    { row(format!("fresh get, R = {r}"), all.gets.each_ref().map(cell)) }
+                    { row(0, format!("put, W = {w}"), cells("put", &all.puts)) }
+                    { row(1, format!("fresh get, R = {r}"), cells("get", &all.gets)) }
                 </tbody>
             </table>
             <div class="outage-controls" hidden={!is_free}>
