@@ -7,7 +7,7 @@ use dynamo_check::audit::health::ClientOutcome;
 use dynamo_lab::health::period::Period;
 use dynamo_session::address::options::{Screen, with_options, with_options_and_layers};
 use dynamo_session::address::{embedded_fragment, fragment};
-use dynamo_session::session::{Action, Explain, Playback, Select, Session};
+use dynamo_session::session::{Action, Clock, Explain, Playback, Select, Session};
 use dynamo_session::shown::health::{Report, counts};
 use dynamo_sim::{Moment, Time};
 
@@ -109,6 +109,14 @@ fn figures_that_follow_the_playhead_equal_those_that_are_counted_anew() {
         assert_eq!(followed.runs, report(&session).runs, "at {second} s");
         last = Some((session, followed));
     }
+}
+
+#[test]
+fn with_reduced_motion_each_still_counts_up_to_its_playhead() {
+    let start = Playback::Seek(Moment::at(Time(2_345_678)));
+    let still = opened(OUTAGE).reduce(start).reduce(Playback::Toggle).reduce(Clock::Still);
+    assert!(still.player.is_playing());
+    assert_eq!(counted(&still), counted(&still.reduce(Playback::Pause)));
 }
 
 #[test]

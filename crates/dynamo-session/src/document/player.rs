@@ -34,6 +34,8 @@ pub struct Player {
     /// What the picture has to show before it reaches that position.
     lag: Vec<lag::Remainder>,
     rate: Rate,
+    /// Whether time has last advanced to a still picture, and not by a frame.
+    is_in_stills: bool,
     reading: Reading,
     progress: Option<Progress>,
     /// The action of free play that is playing.
@@ -142,6 +144,11 @@ impl Player {
     /// The rate at which time passes now.
     pub fn rate(&self) -> Rate {
         self.rate
+    }
+
+    /// Whether the picture is in motion. With reduced motion, playback is a series of stills.
+    pub(crate) fn is_moving(&self) -> bool {
+        self.is_playing() && !self.is_in_stills
     }
 
     /// The user's last request, until its effects are over. Its result is the one that is shown.

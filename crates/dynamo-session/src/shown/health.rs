@@ -67,7 +67,7 @@ fn counted_time(session: &Session, bands: &[Band], last: Option<&Report>) -> Tim
     if let Some(asked) = &session.selection.why {
         return now.max(asked.until.time);
     }
-    if !session.player.is_playing() {
+    if !session.player.is_moving() {
         return now;
     }
     let step = if session.player.rate().is_fast() { STEP } else { SLOW_STEP };

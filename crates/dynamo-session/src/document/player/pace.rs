@@ -105,6 +105,7 @@ impl Player {
         watched: &Watched,
         millis: f64,
     ) -> SharedRun {
+        self.is_in_stills = false;
         let millis = millis.clamp(0.0, LONGEST_FRAME);
         let now = self.playhead();
         let soon = now.time + Duration::millis(500);
@@ -195,6 +196,7 @@ impl Player {
         habits: &mut Habits,
         watched: &Watched,
     ) -> SharedRun {
+        self.is_in_stills = true;
         let now = self.playhead();
         let run = document.run_of(watched.side).clone().known_to(now.time + Duration::millis(500));
         if self.waits_for_reader(&run) {
