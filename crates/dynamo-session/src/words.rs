@@ -72,8 +72,8 @@ pub fn slug(title: &str) -> String {
 
 /// A clause as the start of a sentence. A name with a digit, such as `n3`, keeps its spelling.
 ///
-/// Only for text whose author cannot say how it begins: a heading from a file, or the statement of
-/// a check, which any program may supply. Other clauses are a `Fragment`.
+/// Only for text whose author cannot say how it begins: a heading from a file, the simulator's
+/// refusal, or the statement of a check, which any program may supply. Other clauses are a `Fragment`.
 pub(crate) fn capitalized_unless_name(clause: &str) -> String {
     let is_name = clause.split(' ').next().is_some_and(|word| word.contains(char::is_numeric));
     if is_name { clause.into() } else { english::capitalized(clause) }

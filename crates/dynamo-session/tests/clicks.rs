@@ -1,7 +1,7 @@
 //! In random states, the simulator accepts whatever `run/commands/offers.rs` lets the page offer.
 //! `tests/browser/free-play/clicks.test.mjs` presses the real controls.
 
-use dynamo_core::{Duration, Key};
+use dynamo_core::{Duration, Key, NodeId};
 use dynamo_session::commands::offers::{
     is_offered, obstacle, quorum_limits, removable, slow_replica,
 };
@@ -53,6 +53,16 @@ pub fn offered(run: &SharedRun, view: &View) -> Vec<Vec<Command>> {
         parsed(sizes.collect()),
         buttons.collect(),
     ]
+}
+
+#[test]
+fn an_obstacle_keeps_the_spelling_of_a_node() {
+    let run =
+        SharedRun::play("dynamo 1\nsetup nodes=5\nat 0s leave n3\n".parse().expect("a script"));
+    let view = run.get().view_at(Moment::at(Time(1_000)));
+    let key = Key::new("basket").expect("a key");
+    let reason = obstacle(&run, &view, &key, Preset::RemoveNode(NodeId(3))).expect("a reason");
+    assert!(reason.starts_with("n3 "), "{reason}");
 }
 
 #[test]

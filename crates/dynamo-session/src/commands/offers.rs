@@ -9,12 +9,12 @@ use dynamo_sim::script::Setting;
 use dynamo_sim::trace::Refused;
 use dynamo_sim::{Command, Setup, View, transcript};
 
-use crate::commands::forms::sentence;
 use crate::commands::presets::partition::NEEDS_TWO_NODES;
 use crate::commands::presets::{Preset, conflict};
 use crate::commands::quorum::counted_replicas;
 use crate::trace::cluster::check_quorum;
 use crate::trace::shared::SharedRun;
+use crate::words::capitalized_unless_name;
 
 /// How many times slower "Slow a replica" makes a node.
 pub(super) const SLOWDOWN: u16 = 10;
@@ -85,7 +85,7 @@ pub fn obstacle(run: &SharedRun, view: &View, key: &Key, preset: Preset) -> Opti
         Refused::Membership(BadChange::Same) => {
             "The last change of N has not reached every node that is up.".into()
         }
-        refused => sentence(&transcript::refused(&refused)),
+        refused => capitalized_unless_name(&transcript::refused(&refused)) + ".",
     })
 }
 
