@@ -100,6 +100,14 @@ fn a_run_whose_commands_change_the_setting_is_named_by_its_values() {
 }
 
 #[test]
+fn a_value_that_is_set_after_the_traffic_is_no_part_of_the_name() {
+    for lines in ["at 2200ms set mode=strict", "at 1s workload off\nat 1500ms set mode=strict"] {
+        let compared = busy(FIVE, lines).reduce(Branching::Vary(compared_with("strict")));
+        assert_eq!(names(&compared), ["sloppy quorum", "strict quorum"], "{lines}");
+    }
+}
+
+#[test]
 fn several_changes_of_the_quorum_are_offered_together() {
     let own = busy(FIVE, "at 1s set r=1\nat 1s set mode=strict");
     let offer = own.replay_offer(&view(&own)).expect("an offer");

@@ -11,7 +11,7 @@ use dynamo_core::{Change, RequestId, Strategy, Strictness};
 use dynamo_sim::script::{
     Line, OperationCommand, OperationKind, Setting, SettingSpec, Trigger, standard_term,
 };
-use dynamo_sim::{Command, Moment, Script, Setup, View};
+use dynamo_sim::{Command, Moment, Script, Setup, Time, View};
 use itertools::Itertools;
 
 use super::forms;
@@ -376,22 +376,38 @@ fn value_set_by(command: &Command, name: &str) -> Option<String> {
 /// of `only` one request.
 fn values_at_requests(script: &Script, name: &str, only: Option<RequestId>) -> Vec<String> {
     let (mut current, mut values) = (Values::initial(&script.setup).text(name), Vec::new());
-    let mut has_traffic = false;
-    for Line { command, .. } in &script.lines {
+    let mut traffic_end = Time::ZERO;
+    for line in &script.lines {
+        let command = &line.command;
         if let Some(value) = value_set_by(command, name) {
             current = value;
         } else if matches!(command, Command::Operation(operation) if Some(operation.request) == only)
         {
             return vec![current];
         }
-        // Traffic sends requests between the lines, so it meets every later value.
-        has_traffic |= matches!(command, Command::Workload(_));
+        // Traffic sends requests between the lines, so it meets every value until it ends.
+        traffic_end = traffic_end_after(line, traffic_end);
+        let has_traffic = match line.trigger {
+            Trigger::At(at) => at.time < traffic_end,
+            Trigger::When(_) => traffic_end > Time::ZERO,
+        };
         let is_used = has_traffic || matches!(command, Command::Operation(_));
         if is_used && values.last() != Some(&current) {
             values.push(current.clone());
         }
     }
     values
+}
+
+/// When all traffic has ended, given a line and the end of the traffic before it.
+fn traffic_end_after(line: &Line, end: Time) -> Time {
+    let Command::Workload(workload) = &line.command else { return end };
+    match line.trigger {
+        Trigger::At(at) if workload.is_off() => end.min(at.time),
+        Trigger::At(at) => end.max(at.time + workload.length),
+        // The script does not say when this happens.
+        Trigger::When(_) => Time(u64::MAX),
+    }
 }
 
 /// The values of a setting in a script's own run, in their order. There is at least one.
