@@ -1,10 +1,12 @@
 //! The words around the tiles: the names of sides, zones and lines, and notes on the whole cluster.
 
 use dynamo_analysis::belief::Difference;
+use dynamo_analysis::overview::Overview;
 use dynamo_core::{Endpoint, Ring, Strategy};
 use dynamo_explain::phrases::descriptions::side_label;
 use dynamo_sim::english;
 
+use super::overview::spokes::MOST_NAMED;
 use super::parts::room::{Room, beside, edges, inward, touching};
 use super::parts::scene::Scene;
 use super::parts::text::{REGULAR, SMALLEST, centred, text_width};
@@ -196,12 +198,8 @@ pub(super) fn paint(scene: &Scene<'_>, tiles: &[Tile], room: &mut Room<'_>, item
     for (id, font, text) in notes(scene) {
         let size = font.size(&text);
         let centre = [0.0, 18.0, -18.0, 36.0].map(|y| Area::new(plan.centre.shifted(0.0, y), size));
-        put(
-            id.into(),
-            font,
-            text,
-            room.take_clear(edges(plan, size)).or_else(|| room.take(centre)),
-        );
+        let outside = edges(plan, size).filter(|area| !may_meet_spokes(scene, area));
+        put(id.into(), font, text, room.take_clear(outside).or_else(|| room.take(centre)));
     }
     let has_stripes = plan.form == Form::Virtual && plan.detail.has_values();
     // On a ring with a scale, a node with one token has its position as its subtitle.
@@ -220,6 +218,14 @@ pub(super) fn paint(scene: &Scene<'_>, tiles: &[Tile], room: &mut Room<'_>, item
             put(id.into(), Font::Plain, text.into(), room.take_clear(places));
         }
     }
+}
+
+/// Many spokes reserve no room, so a note keeps out of the whole rim in which they are drawn.
+fn may_meet_spokes(scene: &Scene<'_>, area: &Area) -> bool {
+    let Some(Overview::Keys(placement)) = scene.overview else { return false };
+    let plan = scene.plan;
+    let is_in_rim = area.distance(plan.centre) < plan.band + plan.rim;
+    is_in_rim && placement.inventory.spokes.len() > MOST_NAMED
 }
 
 /// Whether nodes have different weights, and so few tokens that chance decides their shares.
