@@ -40,6 +40,16 @@ impl Comparison {
         Comparison { table, ancestry, earlier, is_exercise }
     }
 
+    /// The comparison of these versions for another draft, unless it would equal this one.
+    pub fn changed_by(&self, draft: &Draft) -> Option<Comparison> {
+        let has_typed_column = self.earlier > self.ancestry.siblings.len();
+        let differs = has_typed_column
+            || draft.typed().is_some()
+            || draft.matchings != self.table.lists.chosen
+            || draft.hides_ancestor && self.ancestry.common.is_some();
+        differs.then(|| Comparison::of(&self.ancestry, draft, self.is_exercise))
+    }
+
     /// All parts of the value, including those on which the siblings agree.
     pub fn rows(&self) -> &[Row] {
         &self.table.rows

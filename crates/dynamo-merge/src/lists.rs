@@ -36,7 +36,7 @@ pub(crate) struct Lists {
     /// So many rows have the numbers that they had in earlier releases.
     pub unchanged: usize,
     /// How the user wants lists compared.
-    chosen: Vec<(String, Matching)>,
+    pub chosen: Vec<(String, Matching)>,
 }
 
 impl Lists {

@@ -24,17 +24,28 @@ pub(crate) fn moved(all: &[Matched<'_>], orders: &[Vec<usize>]) -> Vec<bool> {
 
 /// The entries of the first column, with those of the others inserted before their successors.
 pub(crate) fn arranged(orders: &[Vec<usize>], columns: &[usize]) -> Vec<usize> {
-    let mut all = Vec::new();
+    // A circular list that is linked backwards, so that an insertion needs no search.
+    let end = count_entries(orders);
+    let mut previous = vec![None; end + 1];
+    previous[end] = Some(end);
     for column in columns {
-        let mut next = all.len();
-        for entry in orders[*column].iter().rev() {
-            match all.iter().position(|it| it == entry) {
-                Some(at) => next = at,
-                None => all.insert(next, *entry),
+        let mut next = end;
+        for &entry in orders[*column].iter().rev() {
+            if previous[entry].is_none() {
+                previous[entry] = previous[next].replace(entry);
             }
+            next = entry;
         }
     }
+    let backwards = std::iter::successors(previous[end], |entry| previous[*entry]);
+    let mut all = backwards.take_while(|entry| *entry != end).collect_vec();
+    all.reverse();
     all
+}
+
+/// Entries are numbered from zero.
+fn count_entries(orders: &[Vec<usize>]) -> usize {
+    orders.iter().flatten().max().map_or(0, |last| last + 1)
 }
 
 /// Like [`arranged`], but an entry that has one of the `places` stands with the entry it replaced.
@@ -58,7 +69,11 @@ pub(crate) fn arranged_in_places(
 /// the same index in all of them. This needs no ancestor to keep two replaced items from swapping.
 pub(crate) fn arranged_by_index(orders: &[Vec<usize>], columns: &[usize]) -> Option<Vec<usize>> {
     let lists = || columns.iter().map(|it| &orders[*it]).filter(|it| !it.is_empty());
-    let index = |entry: &usize| lists().find_map(|list| list.iter().position(|it| it == entry));
+    let mut indices = vec![None; count_entries(orders)];
+    for (at, entry) in lists().flat_map(|list| list.iter().enumerate()) {
+        indices[*entry].get_or_insert(at);
+    }
+    let index = |entry: &usize| indices[*entry];
     let length = lists().next().map(Vec::len);
     let is_in_place = lists().all(|list| {
         Some(list.len()) == length && list.iter().enumerate().all(|(at, it)| index(it) == Some(at))

@@ -1,5 +1,7 @@
 //! A row of the merge table, and its cells as the user reads and types them.
 
+use dynamo_core::collections::Set;
+
 use crate::json::{canonical, compact, quoted, syntax_error, unquoted};
 
 /// What a version has in a row, if anything.
@@ -73,10 +75,13 @@ impl Row {
     /// Whether two cells say the same. Two orders do if the items that both have are in one order.
     pub(super) fn agree(&self, one: &Cell, other: &Cell) -> bool {
         let shared = |own: &str, with: &str| -> String {
-            own.lines().filter(|item| with.lines().any(|it| it == *item)).collect()
+            let with: Set<&str> = with.lines().collect();
+            own.lines().filter(|item| with.contains(item)).collect()
         };
         match (self.kind, one, other) {
-            (RowKind::Order, Some(one), Some(other)) => shared(one, other) == shared(other, one),
+            (RowKind::Order, Some(one), Some(other)) if one != other => {
+                shared(one, other) == shared(other, one)
+            }
             _ => one == other,
         }
     }

@@ -25,7 +25,8 @@ impl Comparison {
 
     fn settles_a_row(&self, draft: &Draft, rule: Rule) -> bool {
         // A rule drops the typed value and can change the matching, which gives other rows.
-        let then = Comparison::of(&self.ancestry, &self.applying(draft, rule), self.is_exercise);
+        let other = self.changed_by(&self.applying(draft, rule));
+        let then = other.as_ref().unwrap_or(self);
         (0..then.rows().len())
             .any(|at| then.by_rule(None, at).is_none() && then.by_rule(Some(rule), at).is_some())
     }
@@ -87,9 +88,10 @@ impl Comparison {
         let is_inside = |inner: &&Row| {
             std::iter::successors(inner.within, |it| self.rows()[*it].within).any(|it| it == at)
         };
+        let mut inner_rows = self.rows()[at + 1..].iter().take_while(is_inside);
         // A removal contradicts every change of what it removes.
-        let drops_a_change = cell.is_none()
-            && self.rows().iter().filter(is_inside).any(|inner| !self.changes(inner).is_empty());
+        let drops_a_change =
+            cell.is_none() && inner_rows.any(|inner| !self.changes(inner).is_empty());
         let agree = changes.iter().all(|it| row.agree(&row.cells[it.column], cell));
         (agree && !drops_a_change).then_some(cell)
     }

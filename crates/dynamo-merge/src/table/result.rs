@@ -115,7 +115,11 @@ impl Table {
         let earlier = self.sources.len()..entries.orders.len();
         let versions = self.sources.iter().copied().chain(earlier).collect_vec();
         let mut shown = arranged_in_places(&entries.orders, &versions, &entries.places);
-        for (place, entry) in shown.iter_mut().filter(|at| written.contains(at)).zip(&written) {
+        let mut is_written = vec![false; entries.parts.len()];
+        for at in &written {
+            is_written[*at] = true;
+        }
+        for (place, entry) in shown.iter_mut().filter(|at| is_written[**at]).zip(&written) {
             *place = *entry;
         }
         shown

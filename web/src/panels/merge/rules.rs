@@ -19,7 +19,8 @@ impl Offer {
         let rules = comparison.offered_rules(&merging.draft);
         let can_combine = rules.iter().any(|rule| !matches!(rule, Rule::Keep(_)));
         let blank = Draft::default();
-        let untouched = Comparison::of(&comparison.ancestry, &blank, merging.is_exercise);
+        let other = comparison.changed_by(&blank);
+        let untouched = other.as_ref().unwrap_or(comparison);
         let request = if merging.is_exercise {
             (untouched.rows().len() == 1).then_some("Choose what to keep.")
         } else if untouched.text(&blank).is_ok() {
@@ -63,7 +64,9 @@ impl Cards<'_> {
             Rule::ThreeWay => ("Three-way".into(), " keeps each side’s changes"),
         };
         let is_applied = self.comparison.rule(self.draft) == Some(rule);
-        let onclick = self.switch_to(self.comparison.applying(self.draft, rule));
+        let comparison = self.comparison.clone();
+        let draft = self.draft.clone();
+        let onclick = self.choose.reform(move |_: MouseEvent| comparison.applying(&draft, rule));
         html! {
             <button type="button" class="merge-rule" aria-pressed={is_applied.to_string()} {onclick}>
                 { all(vec![name.into(), span("merge-about", about.into())]) }
