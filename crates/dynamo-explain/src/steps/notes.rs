@@ -125,11 +125,13 @@ impl Note {
 
 /// The lines that can hold a step's note, the nearest first, and how each refers to the step.
 /// Earlier commands count too, so that a note survives the insertion of a step.
-pub fn anchors(
+pub fn anchors<'a>(
     run: &Run,
-    steps: &[RunStep],
-    step: &RunStep,
+    steps: &'a [RunStep],
+    step: &'a RunStep,
 ) -> impl Iterator<Item = (usize, Target)> {
+    // A step with commands has its note on those, so the other steps need no search.
+    let steps = if step.commands.is_empty() { steps } else { std::slice::from_ref(step) };
     let mut count = 0;
     steps.iter().rev().filter(move |it| it.id <= step.id).flat_map(move |it| {
         count += usize::from(it.kind == step.kind && it.commands.is_empty());

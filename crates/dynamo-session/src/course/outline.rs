@@ -110,12 +110,19 @@ impl Outline {
     pub fn beginnings(&self, exercise: usize) -> Vec<usize> {
         let is_question = |it: &Item| it.question.role != StepRole::Watch;
         let floor = self.items[..exercise].iter().rposition(is_question).map_or(0, |it| it + 1);
-        // Students cannot begin while an earlier step is still playing.
-        let can_begin = |first: &usize| {
-            let start = self.start(*first, exercise).filter(|_| self.items[*first].start.is_some());
-            start.is_some_and(|it| self.stop_before(*first) <= it)
-        };
-        (floor..=exercise).filter(can_begin).collect()
+        let mut beginnings = Vec::new();
+        let mut earliest: Option<Moment> = None;
+        for first in (floor..=exercise).rev() {
+            let Some(own) = self.items[first].start else { continue };
+            let start = earliest.map_or(own, |later| later.min(own));
+            earliest = Some(start);
+            // Students cannot begin while an earlier step is still playing.
+            if self.stop_before(first) <= start {
+                beginnings.push(first);
+            }
+        }
+        beginnings.reverse();
+        beginnings
     }
 
     /// The first step of the solution of an exercise.

@@ -20,12 +20,16 @@ const UNTITLED: &str = "Untitled lesson";
 
 impl Outline {
     /// The steps that the lesson has, each with the first step of the run that it includes.
-    pub(super) fn sections(&self) -> Vec<(usize, usize)> {
-        let section = |last| match self.exercise_of(last) {
-            Some(exercise) => (exercise == last).then(|| (self.beginning(last), last)),
-            None => Some((last, last)),
-        };
-        (0..self.items.len()).filter_map(section).collect()
+    pub fn sections(&self) -> Vec<(usize, usize)> {
+        let mut sections = Vec::new();
+        for (last, item) in self.items.iter().enumerate() {
+            let is_exercise = item.question.role == StepRole::Exercise;
+            let first = if is_exercise { self.beginning(last) } else { last };
+            // The earlier steps of a solution lose the sections that they had of their own.
+            sections.truncate(sections.len() - (last - first));
+            sections.push((first, last));
+        }
+        sections
     }
 
     /// The step of the lesson that includes a step of the run.
