@@ -34,6 +34,8 @@ pub(crate) struct TracksProps {
 
 /// The height of a track, in pixels.
 const HEIGHT: usize = 24;
+/// Commands that are closer together than this share a mark, in per cent of the width.
+const MARK_WIDTH: f64 = 0.25;
 
 /// A track. Its places are in per cent of its width.
 struct Track {
@@ -148,10 +150,12 @@ impl TracksProps {
                 Trigger::At(moment) => Some(self.at(moment)),
                 Trigger::When(_) => None,
             });
+            let mut acts: Vec<f64> = acts.collect();
+            acts.dedup_by(|next, kept| (*next - *kept).abs() < MARK_WIDTH);
             let leaves =
                 branch.and_then(|branch| Some((self.at(branch.at()), row_of(branch.parent)?)));
             let name = words::run_name(&self.tree, *place);
-            Track { place: *place, name, leaves, acts: acts.collect() }
+            Track { place: *place, name, leaves, acts }
         };
         places.iter().map(track).collect()
     }
