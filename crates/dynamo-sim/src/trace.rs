@@ -16,6 +16,7 @@ pub mod tally;
 pub mod timeouts;
 #[doc(hidden)]
 pub mod until;
+mod visible;
 mod weight;
 mod work;
 

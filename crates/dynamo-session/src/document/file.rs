@@ -45,11 +45,16 @@ impl Document {
 
     /// A link to one of its runs, without the other branches.
     pub(crate) fn link(&self, run: &SharedRun, bookmark: Bookmark) -> Link {
+        Link { script: self.linked_script(run), bookmark: Some(bookmark), recorded: recording(run) }
+    }
+
+    /// The script of that link.
+    pub(crate) fn linked_script(&self, run: &SharedRun) -> Script {
         let mut script = run.get().script().clone();
         if let Some(title) = self.title().filter(|_| !self.is_as_described()) {
             script.about = vec![format!("# {title}")];
         }
-        Link { script, bookmark: Some(bookmark), recorded: recording(run) }
+        script
     }
 }
 

@@ -300,7 +300,11 @@ impl Session {
 
     /// The mode in which a link to the run opens, unless it names one.
     pub(crate) fn default_mode(&self) -> Mode {
-        default_mode(&self.link().script, self.bookmark().key.is_some())
+        let shared = self.with_all_clicks();
+        default_mode(
+            &shared.document.linked_script(shared.pictured_run()),
+            self.bookmark().key.is_some(),
+        )
     }
 
     /// What a saved file contains.

@@ -12,7 +12,7 @@ use serde::Serialize;
 
 use super::run::Run;
 use crate::time::{Moment, Time};
-use crate::trace::{Ended, Record, TraceEvent};
+use crate::trace::Record;
 
 /// The number of hashes.
 const MARKS: usize = 8;
@@ -80,31 +80,7 @@ fn records(run: &Run) -> Vec<(Time, &Record)> {
 
 /// What people see of a run.
 fn visible_events(run: &Run) -> Vec<(Time, Hash)> {
-    let mut all = Vec::new();
-    run.trace().show(0, count(run), |_, record| all.extend(visible_event(record)));
-    all
-}
-
-fn visible_event(record: &Record) -> Option<(Time, Hash)> {
-    let time = record.moment.time;
-    let hash = match &record.event {
-        TraceEvent::MessageSent { name, due, .. } => {
-            wire::hash(&(time, name.kind.name(), name.from, name.to, due))
-        }
-        TraceEvent::OperationEnded { request, ended } => {
-            let (word, values) = match ended {
-                Ended::Stored => ("stored", Vec::new()),
-                Ended::Found { siblings } => {
-                    ("found", siblings.iter().map(|sibling| sibling.text()).collect())
-                }
-                Ended::Failed(_) => ("failed", Vec::new()),
-                Ended::Unknown(_) => ("unknown", Vec::new()),
-            };
-            wire::hash(&(time, request, word, values))
-        }
-        _ => return None,
-    };
-    Some((time, hash))
+    run.trace().visible_events(count(run))
 }
 
 fn eighth(events: usize, number: usize) -> usize {

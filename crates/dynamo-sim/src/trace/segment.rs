@@ -8,6 +8,7 @@ use miniz_oxide::inflate::decompress_to_vec;
 
 use super::Record;
 use super::landmarks::{self, Topic};
+use super::visible::{VisibleEvent, visible_event};
 use crate::time::Moment;
 
 /// The records of a full segment: few enough to unpack them at once.
@@ -28,6 +29,8 @@ pub(super) struct Segment {
     pub last_line: Option<u32>,
     /// Its records that change a lasting state.
     pub landmarks: Shared<[(u16, Topic)]>,
+    /// Hashed at their first use, or before the records are packed.
+    visible_events: OnceCell<Shared<[VisibleEvent]>>,
     /// The weight of its unpacked records.
     pub weight: usize,
     /// The weight of it and all before it, once it is closed.
@@ -50,6 +53,7 @@ impl Segment {
             last: records.last().map(|record| record.moment).unwrap_or_default(),
             last_line: records.iter().filter_map(Record::line).max(),
             landmarks: landmarks::of(&records).into(),
+            visible_events: OnceCell::new(),
             records: OnceCell::from(Shared::from(records)),
             packed: Packed::NotYet,
             weight,
@@ -70,6 +74,12 @@ impl Segment {
         }
     }
 
+    /// Its events that people see.
+    pub(crate) fn visible_events(&self) -> &[VisibleEvent] {
+        let hash = || self.records().iter().filter_map(visible_event).collect::<Vec<_>>().into();
+        self.visible_events.get_or_init(hash)
+    }
+
     fn unpack(&self) -> Vec<Record> {
         let Packed::Bytes(packed) = &self.packed else { return Vec::new() };
         // We have packed these bytes ourselves, so reading them cannot fail.
@@ -85,6 +95,7 @@ impl Segment {
     /// Packs it, if that saves memory. `before` is the weight of all earlier segments.
     pub(crate) fn close(&mut self, before: usize) {
         if let Packed::NotYet = self.packed {
+            self.visible_events();
             self.packed = pack(self.records(), self.weight);
         }
         let weight = match &self.packed {
