@@ -18,6 +18,8 @@ use crate::state::store::use_dispatch;
 const CODE: &str = "share-embed";
 /// The preview reloads once the options have not changed for this long, in milliseconds.
 const PAUSE: u32 = 400;
+/// The same after a key. Each reload simulates the run again, so a pause between words starts none.
+const TYPING_PAUSE: u32 = 2_000;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct BuilderProps {
@@ -51,14 +53,21 @@ pub(crate) fn Builder(BuilderProps { embedding, site, copied, is_run }: &Builder
         })
     };
     let proposed = embedding.as_ref().map(|it| texts_of(&it.defaults)).unwrap_or_default();
-    let on_text = use_texts(*is_run, proposed, &on_change);
+    let pause = use_state_eq(|| PAUSE);
+    let set_pause = pause.setter();
+    let on_text = use_texts(*is_run, proposed, &on_change).reform(move |next: Options| {
+        set_pause.set(TYPING_PAUSE);
+        next
+    });
+    let set_pause = pause.setter();
     let on_choose = on_change.reform(move |next: Options| {
+        set_pause.set(PAUSE);
         dispatch.workspace().keep_embed_choices(&dispatch.session(), remembered::text(&next));
         next
     });
     // The preview stays on this page, whose module the browser has already.
     let previewed = embedding.as_ref().ok().and_then(|it| it.url(&location::base(), &options).ok());
-    let preview = use_preview(previewed);
+    let preview = use_preview(previewed, *pause);
     let code = embedding.as_ref().map_err(String::clone).and_then(|it| it.code(site, &options));
     html! {
         <section class="share-embed">
@@ -108,12 +117,12 @@ fn use_texts(
 }
 
 #[hook]
-fn use_preview(url: Option<String>) -> Html {
+fn use_preview(url: Option<String>, pause: u32) -> Html {
     let previewed = use_state_eq(|| url.clone());
     let preview = previewed.setter();
-    use_effect_with(url, move |url| {
+    use_effect_with((url, pause), move |(url, pause)| {
         let url = url.clone();
-        let timer = Timeout::new(PAUSE, move || preview.set(url));
+        let timer = Timeout::new(*pause, move || preview.set(url));
         move || drop(timer)
     });
     // The policy of the single file allows no iframe.
