@@ -17,8 +17,8 @@ use dynamo_sim::trace::{Access, DiskFault, Ended, EventId, Record, Started};
 use dynamo_sim::{Command, Time, TraceEvent};
 
 use crate::by_request::ByRequest;
-pub(crate) use puts::{Overruled, Puts, puts_in};
-use puts::{PutSet, Stamp};
+use puts::Stamp;
+pub(crate) use puts::{Overruled, PutSet, Puts, puts_in, set_of};
 pub use reads::Read;
 pub(crate) use reads::{Ack, writers};
 pub(crate) use witnessed::Witnessed;

@@ -65,9 +65,7 @@ impl Puts {
         let mut of = of_key.timestamps.take().unwrap_or_default();
         let all = Shared::make_mut(&mut of);
         // A later overwrite does not undo a loss.
-        for put in self.missing_from(live, key) {
-            all.forfeited.insert(self.puts.get(&put).map_or(0, |it| it.index));
-        }
+        all.forfeited.extend(&self.missing_set(live, key));
         let mut lower = own.outranks.map(Shared::unwrap_or_clone).unwrap_or_default();
         let acknowledged = self.acknowledged(new.put);
         for (old, index) in all.stamps.iter().filter(|(it, _)| it.put != new.put) {
