@@ -76,12 +76,13 @@ impl<'a> Past<'a> {
 
     /// The last pause of a node, unless it had ended before a time.
     pub(crate) fn pause(self, node: NodeId, since: Time, at: EventId) -> Option<EventId> {
+        // Each search ends as early as it can, because it unpacks the records that it passes.
         let is_pause = |event: &TraceEvent| fault(event) == Some(MachineFault::Pause);
-        let is_end = |event: &TraceEvent| fault(event) == Some(MachineFault::Resume);
-        let (pause, _) = self.trace.last_about(Topic::Process(node), at, &is_pause)?;
-        let end = self.trace.last_about(Topic::Process(node), at, &is_end);
-        let has_ended = end.is_some_and(|(end, record)| end > pause && record.moment.time <= since);
-        (!has_ended && self.crash(node, at) < Some(pause)).then_some(pause)
+        let pause = self.process(node, at, &|event| is_pause(event).then_some(true))?;
+        let is_change =
+            |event: &TraceEvent| is_pause(event) || fault(event) == Some(MachineFault::Resume);
+        let (last, record) = self.trace.last_about(Topic::Process(node), at, &is_change)?;
+        (last == pause || record.moment.time > since).then_some(pause)
     }
 
     /// The command that has slowed a node down.
