@@ -135,8 +135,8 @@ impl Oracle {
             TraceEvent::CommandApplied { command, .. } => self.links.apply(command),
             TraceEvent::OperationStarted(started) => {
                 self.operations.insert(started.request, Shared::new(started.clone()));
-                if let Access::Put { replaces, context, .. } = &started.access {
-                    self.puts.begin(id, started.request, &started.key, replaces);
+                if let Access::Put { value, replaces, context, .. } = &started.access {
+                    self.puts.begin(id, started.request, &started.key, replaces, value.is_none());
                     if *context == ContextChoice::Forged {
                         self.puts.forge(started.request);
                     }
