@@ -74,17 +74,18 @@ impl MissedPuts {
         let zone = known.requests.zone(get.request);
         let groups = Shared::make_mut(self.groups.entry(get.key.clone()).or_default());
         let mut candidates = missed.clone();
+        let mut ungrouped = missed.clone();
         for (bound, group) in groups.iter() {
+            ungrouped.subtract(group);
             let shares_zone = zone.is_some() && bound.zone.as_ref() == zone;
             if replies + bound.copies <= n && !shares_zone {
                 candidates.subtract(group);
             }
         }
         let puts = &known.oracle.puts;
-        let candidates: Vec<RequestId> = puts.list(&candidates, &get.key).collect();
-        for put in &candidates {
-            puts.add_to(groups.entry(Bound::of(*put, known)).or_default(), *put);
+        for put in puts.list(&ungrouped, &get.key) {
+            puts.add_to(groups.entry(Bound::of(put, known)).or_default(), put);
         }
-        candidates
+        puts.list(&candidates, &get.key).collect()
     }
 }
