@@ -4,6 +4,7 @@
 //!
 //! An engine bench is one line in [`BENCHES`] and one function that returns rows.
 
+mod actions;
 mod check;
 mod engines;
 mod lab;
@@ -76,16 +77,23 @@ pub struct Options {
     /// For `page` and `lab`: compare with this build, instead of building the baseline commit.
     #[arg(long, value_name = "DIST", value_parser = existing_build)]
     baseline: Option<PathBuf>,
-    /// For `page` and `lab`: the number of rounds.
+    /// For `page`, `lab` and `actions`: the number of rounds.
     #[arg(long, value_name = "N")]
     rounds: Option<u32>,
-    /// For `page`: only this measure. It can be repeated.
+    /// For `page`: only this measure. For `actions`: only rows that contain this text. It can be
+    /// repeated.
     #[arg(long = "measure", value_name = "NAME")]
     measures: Vec<String>,
+    /// For `actions`: the seed of the inputs.
+    #[arg(long, value_name = "N")]
+    seed: Option<u32>,
+    /// For `actions`: only the N smallest of the three sizes of each input.
+    #[arg(long, value_name = "N")]
+    sizes: Option<u32>,
 }
 
 fn names() -> impl Iterator<Item = &'static str> {
-    BENCHES.iter().map(|bench| bench.name).chain(["page", "lab"])
+    BENCHES.iter().map(|bench| bench.name).chain(["page", "lab", "actions"])
 }
 
 fn existing_build(folder: &str) -> Outcome<PathBuf> {
@@ -94,22 +102,39 @@ fn existing_build(folder: &str) -> Outcome<PathBuf> {
 }
 
 impl Options {
-    /// `--rounds` as the scripts of `page` and `lab` take it.
+    /// `--rounds` as the scripts take it.
     fn rounds_argument(&self) -> Vec<String> {
-        self.rounds.map_or(Vec::new(), |rounds| vec!["--rounds".into(), rounds.to_string()])
+        argument("--rounds", self.rounds)
     }
+
+    /// Each `--measure` as the scripts take it.
+    fn measure_arguments(&self) -> impl Iterator<Item = &str> {
+        self.measures.iter().flat_map(|measure| ["--measure", measure])
+    }
+}
+
+/// An option of a script, if it has a value.
+fn argument(name: &str, value: Option<u32>) -> Vec<String> {
+    value.map_or(Vec::new(), |value| vec![name.into(), value.to_string()])
 }
 
 /// Runs the named benchmarks, or all of them.
 pub fn run(options: &Options) -> Outcome {
     let is_chosen =
         |name: &str| options.names.is_empty() || options.names.iter().any(|it| it == name);
-    if !options.measures.is_empty() && !is_chosen("page") {
-        return Err("--measure applies only to `bench page`.".into());
+    // The two have different measures.
+    if !options.measures.is_empty() && is_chosen("page") == is_chosen("actions") {
+        return Err("--measure applies to either `bench page` or `bench actions`.".into());
     }
-    let has_comparison_option = options.baseline.is_some() || options.rounds.is_some();
-    if has_comparison_option && !is_chosen("page") && !is_chosen("lab") {
-        return Err("--rounds and --baseline apply only to `bench page` and `bench lab`.".into());
+    let is_comparison = is_chosen("page") || is_chosen("lab");
+    if options.baseline.is_some() && !is_comparison {
+        return Err("--baseline applies only to `bench page` and `bench lab`.".into());
+    }
+    if options.rounds.is_some() && !is_comparison && !is_chosen("actions") {
+        return Err("--rounds applies only to `bench page`, `lab` and `actions`.".into());
+    }
+    if (options.seed.is_some() || options.sizes.is_some()) && !is_chosen("actions") {
+        return Err("--seed and --sizes apply only to `bench actions`.".into());
     }
     for bench in BENCHES.iter().filter(|bench| is_chosen(bench.name)) {
         println!("{}", bench.name);
@@ -125,6 +150,10 @@ pub fn run(options: &Options) -> Outcome {
     if is_chosen("lab") {
         println!("lab");
         outcome = outcome.and(lab::run(options));
+    }
+    if is_chosen("actions") {
+        println!("actions");
+        outcome = outcome.and(actions::run(options));
     }
     outcome
 }

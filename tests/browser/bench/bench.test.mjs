@@ -1,6 +1,7 @@
 // The logic of the page benchmark. Nothing here is timed.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { judge } from "./actions/table.mjs";
 import { alternate, compare } from "./rounds.mjs";
 
 test("the builds take turns going first and keep their own samples", async () => {
@@ -41,4 +42,17 @@ test("a figure with a budget of its own is judged without the baseline, but the 
   assert.deepEqual([2, 2.1].map((figure) => compare([{ [label]: 9 }], [{ [label]: figure }])[0].passes), [true, false]);
   assert.throws(() => compare([{ [label]: 1 }], [{}]), /measured nothing/);
   assert.throws(() => compare([{}], [{ "memory, MB": 1 }]), /measured nothing/);
+});
+
+test("actions are sorted by their greatest share of a budget, with failures first", () => {
+  const action = (name, ...sizes) => sizes.map((figures) => ({ dimension: "steps", action: name, ...figures }));
+  const rows = judge([
+    ...action("a large result", { size: 1, cpu: 1, bytes: 1 }, { size: 10, cpu: 75, bytes: 100 }),
+    ...action("a long task", { size: 1, task: 10, cpu: 10 }, { size: 10, task: 80, cpu: 80 }),
+    ...action("quadratic up to a limit", { size: 10, cpu: 1 }, { size: 20, cpu: 4 }),
+    ...action("frozen", { size: 1, task: 1, cpu: 1 }, { size: 10, failure: "not finished" }),
+  ], 10);
+  assert.deepEqual(rows.map(({ action, worst }) => `${action}: ${worst.toFixed(1)}`), [
+    "frozen: Infinity", "quadratic up to a limit: 6.7", "a long task: 2.0", "a large result: 0.5",
+  ]);
 });

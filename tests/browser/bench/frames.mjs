@@ -2,6 +2,7 @@
 // the next. The CPU is not throttled: throttling would make that time depend on the machine's load.
 import { quantile } from "./rounds.mjs";
 import { inTab } from "./tools.mjs";
+import { sinceBegin, trace, union } from "./trace.mjs";
 
 // Some 300 messages are on their way at any time.
 const LOADS = [1_000, 1_000, 1_000, 300];
@@ -49,7 +50,7 @@ async function play(tab, begin, millis) {
   const { page } = tab;
   await page.evaluate((begin) => dynamo.seek(begin), begin);
   await page.locator(".timebar .is-play").click();
-  const events = await trace(tab, async () => {
+  const events = await trace(tab, ["devtools.timeline"], async () => {
     await page.evaluate(() => performance.mark("begin"));
     await page.waitForTimeout(millis);
   });
@@ -61,8 +62,7 @@ async function play(tab, begin, millis) {
 
 // The CPU time of each frame in a trace, in milliseconds.
 function frameTimes(all) {
-  const mark = all.find(({ name }) => name === "begin");
-  const events = all.filter(({ pid, tid, ts }) => pid === mark.pid && tid === mark.tid && ts > mark.ts).sort((a, b) => a.ts - b.ts);
+  const events = sinceBegin(all);
   const named = (name, ph) => events.filter((event) => event.name === name && event.ph === ph);
   // Only complete events ("X") have thread times, so a frame starts at its first callback.
   const callbacks = named("FireAnimationFrame", "X");
@@ -71,35 +71,10 @@ function frameTimes(all) {
   return starts.slice(1).map((to, index) => union(spans(events, starts[index], to)) / 1e3);
 }
 
-// What the browser writes down meanwhile.
-async function trace({ devtools }, work) {
-  const events = [];
-  const collect = ({ value }) => events.push(...value);
-  devtools.on("Tracing.dataCollected", collect);
-  const includedCategories = ["devtools.timeline", "blink.user_timing"];
-  await devtools.send("Tracing.start", { traceConfig: { includedCategories } });
-  await work();
-  const complete = new Promise((resolve) => devtools.once("Tracing.tracingComplete", resolve));
-  await devtools.send("Tracing.end");
-  await complete;
-  devtools.off("Tracing.dataCollected", collect);
-  return events;
-}
-
 // When events of the thread were under way between two marks, by its clock.
 function spans(events, from, to) {
   return events
     .filter((event) => event.ph === "X")
     .map(({ tts, tdur = 0 }) => [Math.max(tts, from.tts), Math.min(tts + tdur, to.tts)])
     .filter(([begin, end]) => begin < end);
-}
-
-// How long at least one of some spans lasts.
-function union(spans) {
-  let [sum, end] = [0, -Infinity];
-  for (const [from, to] of spans.sort(([one], [other]) => one - other)) {
-    sum += Math.max(0, to - Math.max(from, end));
-    end = Math.max(end, to);
-  }
-  return sum;
 }

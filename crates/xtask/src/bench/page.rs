@@ -13,8 +13,5 @@ pub fn run(options: &Options) -> Outcome {
     page::build()?;
     let mut node = browser::node(&["bench.mjs"]);
     node.arg(baseline).arg(root().join("dist")).args(options.rounds_argument());
-    for measure in &options.measures {
-        node.args(["--measure", measure]);
-    }
-    shell::run(&mut node)
+    shell::run(node.args(options.measure_arguments()))
 }
