@@ -11,6 +11,7 @@ pub(super) mod history;
 pub(crate) mod labels;
 mod order;
 pub mod player;
+mod postponing;
 pub(crate) mod reading;
 pub(crate) mod rearrange;
 pub(super) mod reminders;

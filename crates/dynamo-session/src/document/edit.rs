@@ -33,8 +33,9 @@ pub enum Edit {
     Annotate(Box<Script>),
     /// Moves the line with this index to an earlier moment.
     Advance(usize, Moment),
-    /// Delays the commands from a moment on, in all branches; see `Document::confine`.
-    Postpone(Moment, Duration),
+    /// Delays the commands from each of these moments on, in turn and in all branches; see
+    /// `Document::confine`.
+    Postpone(Vec<(Moment, Duration)>),
     /// Replaces the tree, and shows this run of it.
     Replace(BranchTree, Place),
     /// Gives an edited run this activity, and a new number so that forms reset.
@@ -97,9 +98,11 @@ impl Document {
                 next.advance(line, to)?;
                 next.inherit_ids_in_all_runs(self);
             }
-            Edit::Postpone(from, by) => {
+            Edit::Postpone(delays) => {
                 let mut tree = BranchTree::clone(&self.tree);
-                tree.postpone(from, by);
+                for (from, by) in delays {
+                    tree.postpone(from, by);
+                }
                 next.replace(tree, self.place);
             }
             Edit::Replace(tree, place) => {

@@ -3,9 +3,10 @@
 use dynamo_core::Duration;
 use dynamo_sim::{Command, Moment, Time};
 
+use super::Document;
 use super::activity::Activity;
-use super::{Document, Edit};
-use crate::trace::order::{self, Turn, boundaries, next_millisecond, overrun, start, turns};
+use super::postponing::Postponing;
+use crate::trace::order::{self, Turn, boundaries, next_millisecond, start, turns};
 use crate::trace::problems::newly_refused;
 use crate::trace::shared::SharedRun;
 use crate::trace::{hold, stops};
@@ -49,60 +50,36 @@ impl Document {
         let mut all = turns(&run);
         all.retain(|turn| turn.at != next);
         all.insert(all.partition_point(|turn| turn.at < next), Turn::patient(next));
-        self.move_behind(&mut all, next, free.time + span)?;
+        let mut postponing = Postponing::of(self);
+        postponing.move_behind(&mut all, next, free.time + span);
+        postponing.apply_to(self)?;
         Ok((free, all))
     }
 
     /// Delays each step after a moment until those before it have their results.
-    /// One that was early stays so, unless it would now interrupt a request.
-    pub(crate) fn reflow(&mut self, mut turns: Vec<Turn>, after: Moment) -> Result<(), String> {
-        let mut previous = 0;
-        for index in 1..turns.len() {
-            let Turn { at, is_early } = turns[index];
-            if is_early && !order::interrupts_request(&self.run, at) {
-                continue;
-            }
-            if at > after
-                && let Some(end) = overrun(&self.run, turns[previous].at, at)
-            {
-                self.move_behind(&mut turns, at, end.time)?;
-            }
-            previous = index;
-        }
-        Ok(())
+    pub(crate) fn reflow(&mut self, turns: Vec<Turn>, after: Moment) -> Result<(), String> {
+        let mut postponing = Postponing::of(self);
+        postponing.reflow(turns, after);
+        postponing.apply_to(self)
     }
 
     /// Lets each command of a replay wait for what it waited for in the `old` run.
     pub(super) fn keep_turns(&mut self, old: &SharedRun) -> Result<(), String> {
         let boundaries = boundaries(old);
         let mut turns: Vec<Turn> = boundaries.iter().copied().map(Turn::patient).collect();
+        let mut postponing = Postponing::of(self);
         // A client that did not wait for the rest has still waited for its own response.
         for request in order::follow_ups(old, &boundaries) {
-            let Some(at) = order::request_moment(&self.run, request) else { continue };
-            let before = self.run.get().view_at(Moment::at(Time(at.time.0.saturating_sub(1))));
-            let response = stops::response(&self.run, &before, request.client);
+            let Some(at) = postponing.moment_of(request) else { continue };
+            let run = postponing.run_around(at);
+            let before = run.get().view_at(Moment::at(Time(at.time.0.saturating_sub(1))));
+            let response = stops::response(run, &before, request.client);
             if response > at {
-                self.move_behind(&mut turns, at, response.time)?;
+                postponing.move_behind(&mut turns, at, response.time);
             }
         }
-        self.reflow(turns, Moment::default())
-    }
-
-    /// Moves the commands from a moment on behind a time.
-    fn move_behind(
-        &mut self,
-        turns: &mut [Turn],
-        from: Moment,
-        behind: Time,
-    ) -> Result<(), String> {
-        if from.time <= behind {
-            let by = next_millisecond(behind).since(from.time);
-            for turn in turns.iter_mut().filter(|turn| turn.at >= from) {
-                turn.at.time = turn.at.time + by;
-            }
-            self.apply(Edit::Postpone(from, by))?;
-        }
-        Ok(())
+        postponing.reflow(turns, Moment::default());
+        postponing.apply_to(self)
     }
 
     /// In the user's own run, the later line that a new command has done the work of, such as the

@@ -91,7 +91,7 @@ impl Document {
         let by = next_millisecond(to.time + offset(last)).since(to.time);
         let later = |at: Moment| Moment { time: at.time + by, ..at };
         let result = self.rearranged(&|next| {
-            next.apply(Edit::Postpone(to, by))?;
+            next.apply(Edit::Postpone(vec![(to, by)]))?;
             for (at, command) in &commands {
                 if let Some(line) = next.line_of(later(*at), command) {
                     next.apply(Edit::Advance(line, Moment { time: to.time + offset(*at), ..to }))?;

@@ -15,6 +15,7 @@ use dynamo_core::{Key, RequestId};
 use dynamo_explain::phrases::Names;
 use dynamo_explain::steps::{RunStep, lines};
 use dynamo_sim::{Moment, Time, View, reach};
+use itertools::Itertools;
 
 use super::rearrange::Rearranged;
 use super::{Document, Edit};
@@ -102,21 +103,26 @@ fn turns(runs: &[SharedRun; 2], is_left_out: &[bool]) -> Vec<Turn> {
         |run: &SharedRun, step: &RunStep| Vec::from_iter(lines(run.get().trace(), step));
     let [own, replay] = runs;
     // The replay may begin with lines of its own, so the lines are paired from the end.
-    let replayed_line = |line: usize| {
-        let following = is_left_out[line..].iter().filter(|is_out| !**is_out).count();
-        replay.get().script().lines.len().checked_sub(following)
-    };
+    let mut replayed_lines = vec![None; is_left_out.len()];
+    let kept_lines = is_left_out.iter().positions(|is_out| !is_out);
+    for (line, replayed) in kept_lines.rev().zip((0..replay.get().script().lines.len()).rev()) {
+        replayed_lines[line] = Some(replayed);
+    }
+    let mut replayed_steps = vec![None; replay.get().script().lines.len()];
+    for step in replay.index().steps.all() {
+        for line in own_lines(replay, step) {
+            replayed_steps[line].get_or_insert(step);
+        }
+    }
+    let given = own.index().steps.all().iter().filter(|step| !step.commands.is_empty());
     let refused = runs.each_ref().map(refusals);
     let mut turns: Vec<Turn> = Vec::new();
-    for id in &own.index().acts {
-        let mut steps = own.index().steps.all().iter();
-        let Some(step) = steps.find(|step| step.commands.first() == Some(id)) else { continue };
+    for step in given.sorted_by_key(|step| step.commands[0]) {
         let mut kept = own_lines(own, step);
         kept.retain(|line| !is_left_out[*line]);
-        let twins: Vec<usize> = kept.iter().filter_map(|line| replayed_line(*line)).collect();
+        let twins: Vec<usize> = kept.iter().filter_map(|line| replayed_lines[*line]).collect();
         let Some(first) = twins.first() else { continue };
-        let mut steps = replay.index().steps.all().iter();
-        let twin = steps.find(|step| own_lines(replay, step).contains(first));
+        let twin = replayed_steps[*first];
         let refusal = |side: usize, lines: &[usize]| {
             Some(refused[side].iter().find(|it| lines.contains(&it.line))?.why.clone())
         };

@@ -1,13 +1,17 @@
 //! The order of a run's commands, steps and events.
 
-use dynamo_core::{Key, RequestId};
+use dynamo_core::{Duration, Key, RequestId};
 use dynamo_explain::steps::{RunStep, StepKind, lines};
-use dynamo_sim::script::{Line, OperationCommand, Trigger};
+use dynamo_sim::script::settings::Settings;
+use dynamo_sim::script::{Line, OperationCommand, Setting, Trigger};
 use dynamo_sim::trace::EventId;
 use dynamo_sim::{Command, Moment, Script, Time, TraceEvent};
 
 use crate::trace::shared::SharedRun;
 use crate::trace::stops::{self, Awaited, Stop};
+
+/// What a request causes, such as a read repair, is usually over this long after it.
+const AFTERMATH: Duration = Duration::seconds(2);
 
 /// A direction in time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -26,11 +30,12 @@ pub(crate) fn next_millisecond(time: Time) -> Time {
 /// When the commands between two moments have had all their effects.
 fn result(run: &SharedRun, from: Moment, until: Moment) -> Moment {
     let (mut awaited, mut last, mut view) = (Awaited::default(), from, None);
-    for id in &run.index().acts {
+    let acts = &run.index().acts;
+    let first = run.get().trace().count_before(from);
+    for id in &acts[acts.partition_point(|id| (id.0 as usize) < first)..] {
         let run = run.get();
-        if let Some(record) = run.trace().get(*id).filter(|it| (from..until).contains(&it.moment))
-            && let TraceEvent::CommandApplied { command, .. } = &record.event
-        {
+        let Some(record) = run.trace().get(*id).filter(|it| it.moment < until) else { break };
+        if let TraceEvent::CommandApplied { command, .. } = &record.event {
             awaited.add(view.get_or_insert_with(|| run.view_at(record.moment)), command);
             last = record.moment;
         }
@@ -42,12 +47,29 @@ fn result(run: &SharedRun, from: Moment, until: Moment) -> Moment {
 pub(crate) fn start(run: &SharedRun, step: &RunStep) -> Option<Moment> {
     let run = run.get();
     let line = lines(run.trace(), step).next()?;
-    if let Trigger::At(moment) = run.script().lines[line].trigger { Some(moment) } else { None }
+    moment(&run.script().lines[line])
+}
+
+/// The moment of a line, unless it waits for an event.
+pub(crate) fn moment(line: &Line) -> Option<Moment> {
+    if let Trigger::At(at) = line.trigger { Some(at) } else { None }
+}
+
+/// A script without the commands from a moment on. It ends when the others have had their results.
+pub(crate) fn script_before(mut script: Script, cut: Moment) -> Script {
+    script.lines.retain(|line| moment(line).is_none_or(|at| at < cut));
+    // A step is known only once it is over, and the longest ends when its client gives up.
+    let timeouts = script.lines.iter().filter_map(|line| match line.command {
+        Command::Set(Setting::ClientTimeout(timeout)) => Some(timeout),
+        _ => None,
+    });
+    let longest = timeouts.fold(Settings::of(&script.setup).client_timeout, Ord::max);
+    Script { until: Some(cut.time + longest + AFTERMATH), ..script }
 }
 
 /// The moment and the command of a line, unless it waits for an event.
 pub(crate) fn timed(line: &Line) -> Option<(Moment, Command)> {
-    if let Trigger::At(at) = line.trigger { Some((at, line.command.clone())) } else { None }
+    Some((moment(line)?, line.command.clone()))
 }
 
 /// The moment of the script's last command.
@@ -120,9 +142,7 @@ pub(crate) fn interrupts_request(run: &SharedRun, at: Moment) -> bool {
 pub(crate) fn overrun(run: &SharedRun, from: Moment, next: Moment) -> Option<Moment> {
     (result(run, from, next) > next).then(|| {
         // The later commands would change the result that they have to wait for.
-        let mut script = run.get().script().clone();
-        script.lines.retain(|it| !matches!(it.trigger, Trigger::At(at) if at >= next));
-        script.until = Some(next.time);
+        let script = script_before(run.get().script().clone(), next);
         result(&run.revised(script, Time::ZERO, u64::MAX), from, next)
     })
 }
@@ -132,17 +152,16 @@ pub(crate) fn end_of_turn(run: &SharedRun, step: &RunStep) -> Moment {
     let moment = |id: &EventId| Some(run.get().trace().get(*id)?.moment);
     let (rest, last) = (stops::step(run, step), step.commands.last());
     let Some(from) = step.commands.first().and_then(moment) else { return rest };
-    let next = run.index().acts.iter().find(|id| Some(*id) > last).and_then(moment);
+    let acts = &run.index().acts;
+    let next = acts.get(acts.partition_point(|id| Some(id) <= last)).and_then(moment);
     let next = next.unwrap_or(Moment::at(run.limit()));
     let before_next = Moment::at(Time(next.time.0.saturating_sub(1)));
     rest.max(result(run, from, next).min(before_next))
 }
 
 /// The moment at which the script gives a request.
-pub(crate) fn request_moment(run: &SharedRun, request: RequestId) -> Option<Moment> {
-    let run = run.get();
-    let line = run.script().lines.iter().find(|line| line.command.request() == Some(request))?;
-    timed(line).map(|(at, _)| at)
+pub(crate) fn request_moment(script: &Script, request: RequestId) -> Option<Moment> {
+    moment(script.lines.iter().find(|line| line.command.request() == Some(request))?)
 }
 
 /// The requests between the boundaries that follow their client's response for the same key.
@@ -150,7 +169,7 @@ pub(crate) fn follow_ups(run: &SharedRun, boundaries: &[Moment]) -> Vec<RequestI
     let (view, mut all) = (run.get().view_at(last_command(run)), Vec::new());
     for (at, command) in run.get().script().lines.iter().filter_map(timed) {
         if let Command::Operation(OperationCommand { request, key, .. }) = command
-            && !boundaries.contains(&at)
+            && boundaries.binary_search(&at).is_err()
             && let Some(operation) = request.operation.checked_sub(1)
             && let Some(previous) = view.requests.get(&RequestId { operation, ..request })
             && previous.started.key == key

@@ -57,6 +57,21 @@ impl Checkpoints {
         records >= self.kept.last().map_or(0, |last| last.records) + self.every
     }
 
+    /// Whether a change after this many records should get one. That replaces the one of the
+    /// previous change, unless that was due anyway.
+    pub(crate) fn make_room_at_change(&mut self, records: usize) -> bool {
+        let mut earlier = self.kept.iter().rev().map(|checkpoint| checkpoint.records);
+        let last = earlier.next().unwrap_or(0);
+        if records < last + CHECKPOINT_EVERY_AFTER_COMMAND {
+            return false;
+        }
+        let was_due = last >= earlier.next().unwrap_or(0) + self.every;
+        if let Some(replaced) = self.kept.pop_if(|_| !was_due) {
+            self.bytes -= replaced.bytes;
+        }
+        true
+    }
+
     /// The last one that has at most this many records before it.
     pub(crate) fn before(&self, records: usize) -> Option<&Checkpoint> {
         let count = self.kept.partition_point(|checkpoint| checkpoint.records <= records);

@@ -139,14 +139,15 @@ impl Run {
         run
     }
 
-    /// The run of another script, at the last checkpoint before the two part and before `latest`.
+    /// The run of another script, resumed from the last checkpoint before the two part and before
+    /// `latest`. It is played only as far as they agree.
     #[doc(hidden)]
     pub fn revised(&self, script: Script, latest: Moment) -> Run {
         let Some(revision) = Revision::between(&self.script, &script) else {
             return Run::begin(script);
         };
-        let Some(world) = self.world_before(revision.parting.min(latest), &script, &revision)
-        else {
+        let parting = revision.parting.min(latest);
+        let Some(world) = self.world_before(parting, &script, &revision) else {
             return Run::with_checkpoints(script, CHECKPOINT_EVERY_AFTER_COMMAND);
         };
         let first_moved = revision.first_moved().unwrap_or(u32::MAX);
@@ -161,9 +162,14 @@ impl Run {
             checkpoints: self.checkpoints.up_to(world.records()),
             world,
         };
-        // Every run knows its first instant.
-        if run.world.moment().time == Time::ZERO {
-            run.play_to(Time::ZERO, usize::MAX);
+        // The next change is likely to be near this one, or to undo it.
+        let agreed = Time(parting.time.0.saturating_sub(1)).min(self.known_until);
+        // Stepping never goes back, so a world that is within a later instant stays there.
+        if run.world.moment().time <= agreed {
+            run.play_to(agreed, usize::MAX);
+        }
+        if run.checkpoints.make_room_at_change(run.trace.len()) {
+            run.add_checkpoint();
         }
         run
     }
