@@ -48,6 +48,9 @@ impl SharedRun {
         let common = self.get().records_in_common(&script, latest);
         let mut run = self.get().revised(script, latest);
         run.approach(latest.time, common.saturating_sub(run.trace().len()));
+        // A step is named after what follows its command in the same instant.
+        let last = run.trace().iter().next_back().map(|(_, record)| record.moment.time);
+        run.extend_to(last.unwrap_or_default());
 
         let (mut index, mut health) = match self.reading_within(common) {
             Some(Reading { index, health }) => {
