@@ -8,7 +8,6 @@ use dynamo_session::session::{Branching, Clock, Jump, Navigate};
 use dynamo_session::shown::export;
 use dynamo_session::tour::examples;
 use dynamo_sim::history::{Place, Saved};
-use dynamo_sim::sliced::at_once;
 use dynamo_sim::{Moment, ParseError, Run, Script, Time, transcript};
 use js_sys::{Array, BigInt, Error, Map, Number, Object, Reflect};
 use serde::Serialize;
@@ -157,18 +156,18 @@ impl Dynamo {
 
     /// The script and its recorded events, up to its horizon or the playhead, whichever is later.
     pub fn transcript(&self) -> String {
-        let run = at_once(async |slicer| export::run(&self.page.session(), slicer).await);
+        let run = export::run(&self.page.session());
         transcript::transcript(run.script(), run.trace(), run.script().horizon())
     }
 
     /// The ring at the current moment as an SVG file.
     pub fn picture(&self) -> String {
-        at_once(async |slicer| pictures::picture(&self.page.session(), None, slicer).await)
+        pictures::picture(&self.page.session(), None)
     }
 
     /// The open run or built-in lesson at the moment that it is about, as an SVG file.
     pub fn poster(&self) -> String {
-        at_once(async |slicer| pictures::poster(&self.page.session(), self.diagrams, slicer).await)
+        pictures::poster(&self.page.session(), self.diagrams)
     }
 
     /// The run from the current moment as an animated SVG file. With a size, it has no captions and

@@ -6,11 +6,10 @@ use std::fmt::Display;
 use dynamo_core::membership::Membership;
 use dynamo_core::{Operation, Ring, Shared, Strictness, Zone};
 
-use super::{Access, Record, Trace, TraceEvent};
+use super::{Access, Trace, TraceEvent};
 use crate::script::settings::Settings;
 use crate::script::{Command, Driven, Setting, Setup};
-use crate::sliced::Slicer;
-use crate::time::Time;
+use crate::time::{Moment, Time};
 
 /// The number of replicas that some key has in a zone.
 type Replicas = (u8, Zone);
@@ -108,12 +107,7 @@ impl Warnings {
 }
 
 /// One sentence for each such problem up to a time, with the command that caused it.
-pub(super) async fn warnings(
-    setup: &Setup,
-    trace: &Trace,
-    until: Time,
-    slicer: &Slicer,
-) -> Vec<String> {
+pub(super) fn warnings(setup: &Setup, trace: &Trace, until: Time) -> Vec<String> {
     if setup.zones.is_empty() {
         return Vec::new();
     }
@@ -126,7 +120,7 @@ pub(super) async fn warnings(
     // Commands of one instant are judged together, since R, W and the mode are set one by one.
     let mut unchecked: Option<Time> = None;
     found.check_settings(&replicas, &settings, &cause);
-    let mut see = |_, record: &Record| {
+    trace.show(0, trace.count_until(Moment::end_of(until)), |_, record| {
         let now = record.moment.time;
         if unchecked.take_if(|since| *since < now).is_some() {
             found.check_settings(&replicas, &settings, &cause);
@@ -172,8 +166,7 @@ pub(super) async fn warnings(
             }
             _ => {}
         }
-    };
-    trace.show_in_slices(until, slicer, "Checking local quorums", &mut see).await;
+    });
     found.check_settings(&replicas, &settings, &cause);
     found.sentences
 }

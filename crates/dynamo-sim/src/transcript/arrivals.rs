@@ -1,7 +1,6 @@
 //! When each message arrives or is lost, for its row.
 
 use super::reasons::loss;
-use crate::sliced::Slicer;
 use crate::time::{Time, millis};
 use crate::trace::{EventId, Loss, Record, Trace, TraceEvent};
 
@@ -20,9 +19,9 @@ impl Arrival {
     }
 
     /// Those of all messages, in order. One pass replaces a search through the flight of each.
-    pub(crate) async fn all(trace: &Trace, slicer: &Slicer) -> Vec<Self> {
+    pub(crate) fn all(trace: &Trace) -> Vec<Self> {
         let mut all = Vec::new();
-        let mut see = |id, record: &Record| match record.event {
+        trace.show(0, trace.len(), |id, record| match record.event {
             TraceEvent::MessageSent { due, .. } | TraceEvent::MessageCopied { due, .. } => {
                 all.push(Arrival::new(id, due));
             }
@@ -34,8 +33,7 @@ impl Arrival {
                 }
             }
             _ => {}
-        };
-        trace.show_in_slices(Time(u64::MAX), slicer, "Following the messages", &mut see).await;
+        });
         all
     }
 

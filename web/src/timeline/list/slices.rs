@@ -1,4 +1,4 @@
-//! Does long work between inputs, so that typing never waits for it.
+//! Runs simulations between inputs, so that typing never waits for them.
 
 use gloo_timers::callback::Timeout;
 
