@@ -120,8 +120,6 @@ pub(crate) struct Requests {
     all: ByRequest<Shared<Request>>,
     /// The round that the last event gave a response.
     pub(crate) responded: Option<(RequestId, Endpoint)>,
-    /// The request whose zones or stored replicas the last event may have changed.
-    pub(crate) changed: Option<RequestId>,
 }
 
 impl Requests {
@@ -157,7 +155,6 @@ impl Requests {
 
     pub(crate) fn see(&mut self, id: EventId, record: &Record, state: &State) -> Option<()> {
         self.responded = None;
-        self.changed = None;
         let (task, landed) = (|| state.io.disks.get(&id), state.io.landed.as_ref());
         match &record.event {
             TraceEvent::OperationStarted(started) => {
@@ -239,7 +236,6 @@ impl Requests {
     fn stored(&mut self, put: RequestId, by: Endpoint, ack: (NodeId, EventId), state: &State) {
         let oracle = state.oracle;
         let Some(key) = oracle.puts.key_of(put) else { return };
-        self.changed = Some(put);
         let has_it = oracle.puts.is_covered(put, &oracle.puts_at(key, &(ack.0, Store::Main)));
         if let Some(round) = self.edit(put, by).filter(|it| has_it && it.owners.contains(&ack.0)) {
             round.stored.extend((!state.transitions.is_gone(ack.0)).then_some(ack));
@@ -247,7 +243,6 @@ impl Requests {
     }
 
     fn coordinates(&mut self, (of, by, id): Plan, asked: &[Replica], state: &State) -> Option<()> {
-        self.changed = Some(of);
         let (started, request) = (state.oracle.operation(of)?, self.all.get_mut(&of)?);
         let (request, transitions) = (Shared::make_mut(request), state.transitions);
         let is_get = state.oracle.key_of_get(of).is_some();
