@@ -18,7 +18,6 @@ mod open_merge;
 mod prediction;
 mod store;
 
-use std::cmp::Reverse;
 use std::rc::Rc;
 
 use dynamo_lessons::practice::PracticeSet;
@@ -273,7 +272,6 @@ impl Homework {
     pub fn unfinished_practice(&self, set: Option<PracticeSet>) -> Option<(Study, usize)> {
         let mut attempts = self.store.on_device(&format!("{ATTEMPT}practice="));
         attempts.retain(|attempt| attempt.number.is_some());
-        attempts.sort_by_key(|attempt| Reverse(attempt.changed));
         let mut all: Vec<_> = attempts.into_iter().map(|it| (it.lesson, it.results)).collect();
         all.extend(import::results(&self.store));
         drill::unfinished(set, all.iter().map(|(id, json)| (id.as_str(), json.as_str())))

@@ -8,7 +8,6 @@
 //! | has graded work on this device | the one that the student chooses |
 //! | any other | a new one |
 
-use std::cmp::Reverse;
 use std::rc::Rc;
 
 use dynamo_core::wire;
@@ -148,7 +147,6 @@ impl Homework {
         if attempts.is_empty() {
             return self.resume(session, &new);
         }
-        attempts.sort_by_key(|attempt| Reverse(attempt.changed));
         self.state = State::Asking(Rc::new(ResumeQuestion { study, attempts }));
         session
     }

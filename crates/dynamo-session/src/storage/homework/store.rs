@@ -2,6 +2,7 @@
 //! so that a mere visit is no attempt. What the device refuses stays in the tab, and what the tab
 //! refuses stays in memory.
 
+use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use super::attempt::{ATTEMPT, HomeworkAttempt, key_prefix};
@@ -149,9 +150,12 @@ impl Store {
         rivals.filter_map(|other| other.number).max().unwrap_or(0)
     }
 
-    /// The attempts on the device whose keys start with `prefix`.
+    /// The attempts on the device whose keys start with `prefix`, the last changed first.
     pub(crate) fn on_device(&self, prefix: &str) -> Vec<HomeworkAttempt> {
-        self.names(Scope::Browser, prefix).iter().filter_map(|key| self.load(key)).collect()
+        let keys = self.names(Scope::Browser, prefix);
+        let mut attempts: Vec<_> = keys.iter().filter_map(|key| self.load(key)).collect();
+        attempts.sort_by_key(|attempt| Reverse(attempt.changed));
+        attempts
     }
 
     /// Makes it this tab's attempt, so that a reload and Back ask nothing.
