@@ -59,7 +59,7 @@ pub fn offered(run: &SharedRun, view: &View) -> Vec<Vec<Command>> {
 fn an_obstacle_keeps_the_spelling_of_a_node() {
     let run =
         SharedRun::play("dynamo 1\nsetup nodes=5\nat 0s leave n3\n".parse().expect("a script"));
-    let view = run.get().view_at(Moment::at(Time(1_000)));
+    let view = run.get().view_at(Moment::at(Time(1_000_000)));
     let key = Key::new("basket").expect("a key");
     let reason = obstacle(&run, &view, &key, Preset::RemoveNode(NodeId(3))).expect("a reason");
     assert!(reason.starts_with("n3 "), "{reason}");
