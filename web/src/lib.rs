@@ -22,8 +22,6 @@
 //! - **Stable controls.** Yew pairs children without keys from the last one, so an `Option` or a `{
 //!   for … }` whose length changes mounts its earlier siblings again, and they lose the focus.
 //!   After a control, write `if let`, or wrap the list in `<>…</>`.
-//! - **Long lists.** A list that grows with the input is rendered a page at a time, with
-//!   `kit::pager`. A page has at most about 1,000 elements.
 //! - **The shell.** The session's `Panel` says whether a view, a tool, an inspector or an
 //!   explanation is visible. `Page` and `Embed` each have a `layout.rs`, which decides what is
 //!   shown and needs no browser, and a `parts.rs`, which draws it. `page/regions.rs` chooses the

@@ -5,7 +5,6 @@ mod cells;
 mod conflict;
 mod form;
 mod layout;
-mod listing;
 mod markup;
 mod matching;
 mod outlook;
