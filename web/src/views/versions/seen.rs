@@ -15,8 +15,7 @@ pub(crate) struct Seen {
 
 impl Seen {
     pub(crate) fn of(view: &View, history: &VersionHistory) -> Self {
-        let puts: Vec<_> =
-            history.versions.iter().sorted_by_key(|it| it.number).map(|it| it.put).collect();
+        let puts: Vec<_> = in_order_of_storing(&history.versions).iter().map(|it| it.put).collect();
         let mut rows: Vec<Vec<bool>> = Vec::new();
         for (index, put) in puts.iter().enumerate() {
             let mut row = vec![false; puts.len()];
@@ -40,7 +39,7 @@ impl Seen {
 
     /// The same versions in the order of storing, related by what their clients had seen.
     pub(crate) fn relate(&self, versions: &[Version]) -> Vec<Version> {
-        let all: Vec<&Version> = versions.iter().sorted_by_key(|it| it.number).collect();
+        let all = in_order_of_storing(versions);
         let relate = |own: &&Version| {
             let (mut newer_than, mut in_conflict) = (Vec::new(), Vec::new());
             for (index, other) in all.iter().enumerate().rev() {
@@ -56,4 +55,8 @@ impl Seen {
         };
         all.iter().map(relate).collect()
     }
+}
+
+fn in_order_of_storing(versions: &[Version]) -> Vec<&Version> {
+    versions.iter().sorted_by_key(|version| version.number).collect()
 }
