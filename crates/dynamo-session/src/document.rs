@@ -26,8 +26,8 @@ pub mod unapplied;
 use std::ops::Deref;
 use std::rc::Rc;
 
+use dynamo_sim::Time;
 use dynamo_sim::history::{BranchTree, Place};
-use dynamo_sim::{Moment, Time};
 
 use crate::commands::what_if::WhatIf;
 use crate::course::exercise::Exercise;
@@ -115,15 +115,9 @@ fn work_at_once(activity: &Activity) -> u64 {
 }
 
 impl Document {
-    /// Opens a run of a tree, to be shown at a time. A large one is simulated only in part.
-    pub(super) fn open(
-        tree: BranchTree,
-        place: Place,
-        time: Time,
-        activity: Activity,
-        opened: u32,
-    ) -> Self {
-        let run = SharedRun::begin(tree.script(place), time, work_at_once(&activity));
+    /// Opens a run of a tree. A large one is simulated only in part.
+    pub(super) fn open(tree: BranchTree, place: Place, activity: Activity, opened: u32) -> Self {
+        let run = SharedRun::begin(tree.script(place), Time::ZERO, work_at_once(&activity));
         let tree = Rc::new(tree);
         let labelling = Rc::new(Labelling::of(&tree, place, &activity));
         let step_ids = Rc::new(StepIds::new(&tree));
@@ -155,7 +149,7 @@ impl Document {
         }
     }
 
-    /// The runs that are loaded before a moment is shown: its own, and its variant.
+    /// The runs that load in slices if they are large: its own, and its variant.
     pub(crate) fn loaded_runs(&self) -> [&SharedRun; 2] {
         [&self.run, self.run_of(Side::Variant)]
     }
@@ -164,11 +158,6 @@ impl Document {
     pub(crate) fn partial_run(&self) -> Option<&SharedRun> {
         let partial = self.loaded_runs().into_iter().filter(|run| run.is_partial());
         partial.min_by_key(|run| run.known_until())
-    }
-
-    /// Whether one of them has yet to be simulated up to a moment.
-    pub(crate) fn is_unloaded(&self, moment: Moment) -> bool {
-        self.partial_run().is_some_and(|run| run.is_unloaded(moment))
     }
 
     /// The document with its second run simulated up to a time, unless it is that already.

@@ -269,7 +269,7 @@ impl Session {
 
         // The grade and the second run are for the moment that the action has led to. Loading comes
         // after them, because it rewinds a playhead that is ahead of the simulation.
-        self.sync_comparison(before);
+        self.sync_comparison();
         self.follow_interlude(before);
         self.follow_lesson();
         self.follow_loading(before);

@@ -6,7 +6,7 @@ use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::script::Trigger;
 use dynamo_sim::{Moment, Script, Time, swarm};
 
-use crate::integration::driver::{self, Case, Dice, command, compared_with, opened};
+use crate::integration::driver::{Case, Dice, command, compared_with, opened};
 
 /// One of the changes that editing, postponing, branching and Undo make.
 fn edited(script: &Script, dice: &mut Dice) -> Script {
@@ -63,7 +63,7 @@ fn seeded_edits_leave_the_run_of_their_script() {
             let _case = Case(format!("seed {seed}\n{}\nbecomes\n{script}", run.get().script()));
             run = run.revised(script.clone(), Time::ZERO, dice.pick(&[u64::MAX, 500_000]));
             while run.is_partial() {
-                run = run.load_on(2_000_000);
+                run = run.towards(script.horizon(), 2_000_000);
             }
             assert_same_as_from_zero(&run);
             scripts.push(script);
@@ -82,28 +82,32 @@ const LATE: Moment = Moment { time: Time(40_000_000), after: 0 };
 
 /// More traffic than is simulated at once, paused near its end.
 fn after_long_traffic() -> Session {
-    loaded(opened("setup nodes=5\nat 0s workload rate=200 keys=50")).reduce(Jump::PauseAt(LATE))
+    loaded(opened("setup nodes=5\nat 0s workload rate=200 keys=50 length=unlimited"))
+        .reduce(Jump::PauseAt(LATE))
 }
 
 #[test]
 #[ignore = "slow"]
 fn undo_after_long_traffic_simulates_only_what_follows_the_change() {
-    let undone = after_long_traffic().reduce(command("crash n2")).reduce(Action::Undo);
+    let crashed = after_long_traffic().reduce(command("crash n2"));
+    let before_crash = crashed.document.run.get().trace().count_before(LATE);
+    let undone = crashed.reduce(Action::Undo);
     assert_eq!(undone.playhead(), LATE);
-    assert_same_as_from_zero(&loaded(undone).document.run);
+    assert_same_as_from_zero(&undone.document.run);
+    assert!(undone.document.run.continues(&crashed.document.run, before_crash));
 }
 
 #[test]
 #[ignore = "slow"]
-fn a_second_run_loads_in_slices_and_time_then_runs_on() {
-    let running = driver::until(&after_long_traffic(), command("crash n2"), |_| true);
-    let now = running.playhead();
-    let comparing = running.reduce(Branching::Vary(compared_with("strict")));
-    let second = &comparing.document.comparison.as_ref().expect("a comparison").run;
-    assert!(second.get().known_until() < now.time);
+fn the_future_of_a_second_run_loads_in_slices() {
+    let own = loaded(opened("setup nodes=5\nat 0s workload rate=200 keys=50 length=50s"));
+    let comparing = own.reduce(Branching::Vary(compared_with("strict")));
+    assert!(comparing.is_loading());
+    assert_eq!(comparing.playhead(), own.playhead());
 
     let comparing = loaded(comparing);
-    assert_eq!(comparing.playhead(), now);
-    assert!(comparing.player.is_playing());
-    assert_same_as_from_zero(&comparing.document.comparison.as_ref().expect("a comparison").run);
+    assert_eq!(comparing.notice, None);
+    let second = &comparing.document.comparison.as_ref().expect("a comparison").run;
+    assert!(!second.is_partial());
+    assert_same_as_from_zero(second);
 }

@@ -50,11 +50,7 @@ impl Document {
         // The checks that the user's run passes may fail here.
         script.expect.clear();
         let work = work_at_once(&self.activity);
-        let run = self.second_run().revised(
-            script,
-            self.run.known_until().max(self.run.end_of_loading()),
-            work,
-        );
+        let run = self.second_run().revised(script, self.run.known_until(), work);
         Ok(Comparison { place: self.place, run, is_first: false, variant: Some(premise) })
     }
 

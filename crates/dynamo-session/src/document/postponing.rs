@@ -12,7 +12,7 @@ use crate::trace::shared::SharedRun;
 
 /// After a delay, the commands of this many instants are simulated.
 const SIMULATED_INSTANTS: usize = 8;
-/// The last of those are not asked about, because their results depend on what follows them.
+/// Asking about the last of those simulates again, because their results depend on later commands.
 const UNRELIABLE_INSTANTS: usize = 4;
 
 /// The delays of a document's steps so far.
@@ -63,7 +63,7 @@ impl Postponing {
         &self.run
     }
 
-    /// Moves the commands from a moment on behind a time.
+    /// Moves the commands from a moment on behind a time, and their turns with them.
     pub(super) fn move_behind(&mut self, turns: &mut [Turn], from: Moment, behind: Time) {
         if from.time > behind {
             return;
@@ -78,7 +78,7 @@ impl Postponing {
     }
 
     /// Delays each step after a moment until those before it have their results.
-    /// One that was early stays so, unless it would now interrupt a request.
+    /// One that had waited only for the responses is delayed only if it would interrupt a request.
     pub(super) fn reflow(&mut self, mut turns: Vec<Turn>, after: Moment) {
         let mut previous = 0;
         for index in 1..turns.len() {

@@ -59,7 +59,7 @@ impl Session {
             Some(comparison) if comparison.place == place => self.change(Edit::Swap),
             _ => {
                 self.change(Edit::Show(place));
-                if !self.document.is_unloaded(self.playhead()) {
+                if !self.document.run.is_unloaded(self.playhead()) {
                     self.seek(self.playhead().max(self.document.run.start()));
                 }
             }

@@ -119,7 +119,7 @@ impl Session {
             Player::at(snapshot.position.clone()),
         );
         self.parts.selection = snapshot.selection.clone();
-        if self.player.stop().is_some() && !self.document.is_unloaded(self.playhead()) {
+        if self.player.stop().is_some() && !self.document.run.is_unloaded(self.playhead()) {
             self.present();
         }
     }

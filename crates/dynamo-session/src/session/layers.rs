@@ -175,7 +175,7 @@ impl Session {
         let end_at = end_at.or(self.awaited()).unwrap_or(self.playhead());
         let explained = layers.why.as_ref().map(|why| why.latest_moment(&self.document.run));
         let latest = explained.unwrap_or(end_at).max(end_at);
-        if self.document.is_unloaded(latest) {
+        if self.document.run.is_unloaded(latest) {
             self.aim_at(latest);
             return self.pending.loading.postpone(Action::Reopen(layers, Some(end_at)));
         }

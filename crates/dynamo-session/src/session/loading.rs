@@ -1,5 +1,6 @@
 //! Simulates a large run up to its horizon in slices, so that the page responds meanwhile.
 
+use std::iter::zip;
 use std::rc::Rc;
 
 use dynamo_sim::Moment;
@@ -26,8 +27,6 @@ struct Job {
     /// Where the playhead waits for the bookmark.
     parked_at: Moment,
     bookmark: Option<Moment>,
-    /// Whether time was running, and so runs on from the bookmark.
-    was_running: bool,
     recorded: Option<Recorded>,
     /// The commands that were given meanwhile, and are meant for the bookmark.
     waiting: Vec<Action>,
@@ -42,8 +41,8 @@ impl PartialEq for Job {
 
 impl Loading {
     /// The moment that a playhead at `now` goes to as soon as the run has been simulated that far.
-    pub(crate) fn awaited(&self, document: &Document, now: Moment) -> Option<Moment> {
-        self.target(now).filter(|bookmark| document.is_unloaded(*bookmark))
+    pub(crate) fn awaited(&self, run: &SharedRun, now: Moment) -> Option<Moment> {
+        self.target(now).filter(|bookmark| run.is_unloaded(*bookmark))
     }
 
     /// Lets a command wait for that moment.
@@ -68,15 +67,11 @@ impl Loading {
     }
 
     /// Once the bookmark has been simulated, returns it with the commands that have waited for it.
-    fn take_due(&mut self, document: &Document, now: Moment) -> Option<(Moment, Vec<Action>)> {
-        let bookmark = self.target(now).filter(|bookmark| !document.is_unloaded(*bookmark))?;
+    fn take_due(&mut self, run: &SharedRun, now: Moment) -> Option<(Moment, Vec<Action>)> {
+        let bookmark = self.target(now).filter(|bookmark| !run.is_unloaded(*bookmark))?;
         let job = Rc::make_mut(self.0.as_mut()?);
         job.bookmark = None;
         Some((bookmark, std::mem::take(&mut job.waiting)))
-    }
-
-    fn was_running(&self) -> bool {
-        self.0.as_ref().is_some_and(|job| job.was_running)
     }
 
     /// The recording to compare the finished run with.
@@ -121,7 +116,6 @@ impl Session {
             notice: self.user.notices,
             parked_at: self.playhead(),
             bookmark,
-            was_running: false,
             recorded,
             waiting: Vec::new(),
         })));
@@ -129,12 +123,12 @@ impl Session {
 
     /// The moment that the playhead goes to as soon as it has been simulated.
     pub(super) fn awaited(&self) -> Option<Moment> {
-        self.pending.loading.awaited(&self.document, self.playhead())
+        self.pending.loading.awaited(&self.document.run, self.playhead())
     }
 
     /// Pauses at a moment, at once or when it has been simulated.
     pub(super) fn aim_at(&mut self, moment: Moment) {
-        if !self.document.is_unloaded(moment) {
+        if !self.document.run.is_unloaded(moment) {
             return self.pause_at(moment);
         }
         self.parts.player.set_playing(false);
@@ -144,20 +138,19 @@ impl Session {
         }
     }
 
-    /// Whether an action has replaced one of the runs that are loaded.
-    pub(super) fn has_new_run(&self, before: &Session) -> bool {
-        let mut pairs = self.document.loaded_runs().into_iter().zip(before.document.loaded_runs());
-        pairs.any(|(run, earlier)| !run.is_same_run(earlier))
-    }
-
     /// After an action, loads the runs that are shown now. The progress replaces no other notice.
     pub(super) fn follow_loading(&mut self, before: &Session) {
         let run = self.document.run.clone();
         self.pending.loading.0.take_if(|job| !job.run.is_same_run(&run));
-        if self.document.is_unloaded(self.playhead()) {
-            self.wait_for_playhead();
+        if run.is_unloaded(self.playhead()) {
+            // Undo, Back and a change of branch return to a moment that has to be simulated again.
+            let moment = self.playhead();
+            self.pause_at(Moment::default());
+            self.aim_at(moment);
         }
-        if !self.is_loading() && self.has_new_run(before) && self.document.partial_run().is_some() {
+        let has_new_run = zip(self.document.loaded_runs(), before.document.loaded_runs())
+            .any(|(run, earlier)| !run.is_same_run(earlier));
+        if !self.is_loading() && has_new_run && self.document.partial_run().is_some() {
             self.begin_loading(None, None);
         }
         if self.notice.as_ref().is_none_or(|notice| notice.percent.is_some()) {
@@ -165,32 +158,24 @@ impl Session {
         }
     }
 
-    /// Undo, Back, another branch and a new comparison show a moment that has yet to be simulated.
-    fn wait_for_playhead(&mut self) {
-        let moment = self.playhead();
-        let was_running = self.player.is_playing() && self.player.stop().is_none();
-        self.pause_at(Moment::default());
-        self.aim_at(moment);
-        if let Some(job) = &mut self.pending.loading.0 {
-            Rc::make_mut(job).was_running = was_running;
-        }
-    }
-
     pub(super) fn load_on(&mut self) {
         if !self.is_loading() {
             return;
         }
+        let was_partial = self.document.run.is_partial();
         if let Some(run) = self.document.partial_run() {
-            self.extend(run.clone().load_on(SLICE));
+            self.extend(run.clone().towards(run.horizon(), SLICE));
         }
-        let due = self.pending.loading.take_due(&self.parts.document, self.parts.player.playhead());
+        let due =
+            self.pending.loading.take_due(&self.parts.document.run, self.parts.player.playhead());
         if let Some((bookmark, _)) = due {
             self.pause_at(bookmark);
-            self.parts.player.set_playing(self.pending.loading.was_running());
+        }
+        if was_partial && !self.document.run.is_partial() {
+            self.report_problems(self.pending.loading.recorded().as_ref());
         }
         if self.document.partial_run().is_none() {
-            let recorded = std::mem::take(&mut self.pending.loading).recorded();
-            self.report_problems(recorded.as_ref());
+            self.pending.loading = Loading::default();
         }
         // The commands come last, because they replace the run that has been loaded.
         for action in due.into_iter().flat_map(|(_, waiting)| waiting) {

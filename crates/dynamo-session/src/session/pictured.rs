@@ -39,11 +39,8 @@ impl Session {
         }
     }
 
-    /// Simulates the run that is not pictured up to the playhead, unless it is about to be loaded.
-    pub(super) fn sync_comparison(&mut self, before: &Session) {
-        if self.has_new_run(before) && self.document.is_unloaded(self.playhead()) {
-            return;
-        }
+    /// Simulates the run that is not pictured up to the playhead.
+    pub(super) fn sync_comparison(&mut self) {
         let now = self.playhead().time;
         // Playback has simulated only the pictured run.
         if self.pictured_variant().is_some() {

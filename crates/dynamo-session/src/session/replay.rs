@@ -143,7 +143,6 @@ impl Session {
             self.document.run.audit().flag(id, usize::MAX).map_or(state.at, |flag| flag.time);
         let until = flagged_at + Outcomes::SLACK;
         let outcomes = Outcomes::at([self.document.run.clone(), comparison.run.clone()], until);
-        outcomes.runs.iter().for_each(|run| self.extend(run.clone()));
         let ends = [0, 1].map(|side| outcomes.ended(side, id).map_or(until, |(end, _)| end));
         let text = match outcomes.first_difference(&[id]) {
             Some((_, clause)) => format!("In the replay, {clause}."),

@@ -3,12 +3,12 @@
 use dynamo_core::{Duration, Key, RequestId};
 use dynamo_explain::steps::{RunStep, StepKind, lines};
 use dynamo_sim::script::settings::Settings;
-use dynamo_sim::script::{Line, OperationCommand, Setting, Trigger};
+use dynamo_sim::script::{Line, OperationCommand, Trigger};
 use dynamo_sim::trace::EventId;
 use dynamo_sim::{Command, Moment, Script, Time, TraceEvent};
 
 use crate::trace::shared::SharedRun;
-use crate::trace::stops::{self, Awaited, Stop};
+use crate::trace::stops::{self, Awaited, LONGEST, Stop};
 
 /// What a request causes, such as a read repair, is usually over this long after it.
 const AFTERMATH: Duration = Duration::seconds(2);
@@ -59,12 +59,19 @@ pub(crate) fn moment(line: &Line) -> Option<Moment> {
 pub(crate) fn script_before(mut script: Script, cut: Moment) -> Script {
     script.lines.retain(|line| moment(line).is_none_or(|at| at < cut));
     // A step is known only once it is over, and the longest ends when its client gives up.
-    let timeouts = script.lines.iter().filter_map(|line| match line.command {
-        Command::Set(Setting::ClientTimeout(timeout)) => Some(timeout),
-        _ => None,
-    });
-    let longest = timeouts.fold(Settings::of(&script.setup).client_timeout, Ord::max);
+    let mut settings = Settings::of(&script.setup);
+    let mut longest = patience(&settings);
+    for line in &script.lines {
+        settings.apply(&line.command);
+        longest = longest.max(patience(&settings));
+    }
     Script { until: Some(cut.time + longest + AFTERMATH), ..script }
+}
+
+/// How long a client waits for all of its attempts, or else how long playback would.
+fn patience(settings: &Settings) -> Duration {
+    let attempts = u64::from(settings.retries) + 1;
+    Duration::micros(settings.client_timeout.as_micros().saturating_mul(attempts)).min(LONGEST)
 }
 
 /// The moment and the command of a line, unless it waits for an event.

@@ -51,8 +51,6 @@ pub struct SharedRun {
     placement: Rc<RefCell<Placement>>,
     admission: Rc<RefCell<Admission>>,
     readings: Rc<RefCell<Readings>>,
-    /// The time up to which it is loaded, if that is after its horizon.
-    goal: Time,
     /// The run before the last change, and the number of records that both have.
     origin: (Weak<RefCell<Run>>, usize),
 }
@@ -79,7 +77,6 @@ impl SharedRun {
             placement: Rc::default(),
             admission: Rc::default(),
             readings: Rc::default(),
-            goal: Time::ZERO,
             origin: Default::default(),
         }
     }
@@ -110,25 +107,20 @@ impl SharedRun {
     }
 
     /// Plays a script up to its horizon, and on to a time if that is later. It stays partial if
-    /// that takes more than this much work.
+    /// reaching the horizon takes more than this much work.
     pub(crate) fn begin(script: Script, time: Time, work: u64) -> Self {
-        SharedRun { goal: time, ..SharedRun::new(Run::begin(script)) }.load_on(work)
+        SharedRun::new(Run::begin(script)).played(time, work)
     }
 
-    /// Plays on towards the end of loading, by about this much work at most.
-    pub(crate) fn load_on(self, work: u64) -> Self {
-        let end = self.end_of_loading();
-        self.towards(end, work)
+    fn played(self, time: Time, work: u64) -> Self {
+        let horizon = self.horizon();
+        let run = self.towards(horizon, work);
+        if run.is_partial() { run } else { run.towards(time, u64::MAX) }
     }
 
-    /// The time up to which it is loaded.
-    pub(crate) fn end_of_loading(&self) -> Time {
-        self.horizon().max(self.goal)
-    }
-
-    /// Whether it has yet to be played up to its horizon, or to the later time that it was begun for.
+    /// Whether it has yet to be played up to its horizon.
     pub(crate) fn is_partial(&self) -> bool {
-        self.known_until() < self.end_of_loading().min(self.limit())
+        self.known_until() < self.horizon().min(self.limit())
     }
 
     /// Whether a moment is in the part of such a run that has yet to be simulated.
@@ -136,9 +128,9 @@ impl SharedRun {
         self.is_partial() && moment.time > self.known_until()
     }
 
-    /// How near it is to the end of loading or to a limit, whichever is nearer.
+    /// How near it is to its horizon or to a limit, whichever is nearer.
     pub fn percent(&self) -> u64 {
-        let time = 100 * self.known_until().as_micros() / self.end_of_loading().as_micros().max(1);
+        let time = 100 * self.known_until().as_micros() / self.horizon().as_micros().max(1);
         let records = 100 * self.index().records() as u64 / u64::from(MAX_RECORDS);
         time.max(records).max(100 * self.get().work() / MAX_WORK)
     }

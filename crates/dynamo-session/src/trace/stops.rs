@@ -17,8 +17,8 @@ use dynamo_sim::{Moment, Run, Time, View, hold};
 use crate::trace::rerouted;
 use crate::trace::shared::SharedRun;
 pub(crate) use awaited::Awaited;
-pub(crate) use effects::instant;
-use effects::{LONGEST, QUIET, first, follow_requests, hides_data_loss, last_step, repaired};
+pub(crate) use effects::{LONGEST, instant};
+use effects::{QUIET, first, follow_requests, hides_data_loss, last_step, repaired};
 
 /// The longest wait for hinted handoff and the failure detector after a recovery.
 const RECOVERY: Duration = Duration::seconds(15);

@@ -43,7 +43,7 @@ impl Revision {
         for (old, new) in conditional_pairs.chain(timed_pairs) {
             kept[*old] = Some(*new as u32);
         }
-        // Lines that are due together are given in the order of the script.
+        // Lines that are due together are given in the order of the script, so that must stay.
         if !kept.iter().flatten().is_sorted() {
             return None;
         }
@@ -53,7 +53,8 @@ impl Revision {
             Some((*index as u32, moment(line)?, line.command.clone()))
         };
         let added: Vec<TimedLine> = new_timed[common..].iter().filter_map(timed_line).collect();
-        // A line is given early in its instant if that has fewer events than the line waits for.
+        // A dropped line may have been given before its `+k`, at the end of a short instant. So the
+        // runs part at the start of that instant.
         let first_dropped = old_timed.get(common).and_then(|index| moment(&earlier.lines[*index]));
         let first_dropped = first_dropped.map(|at| Moment::at(at.time));
         let first_added = added.first().map(|(_, at, _)| *at);
@@ -67,7 +68,7 @@ impl Revision {
         self.kept[line as usize].is_some()
     }
 
-    /// The index of a kept line in the later script.
+    /// The index of a kept line in the later script. No world or record has a dropped one.
     pub(crate) fn index_of(&self, line: u32) -> u32 {
         self.kept[line as usize].unwrap_or(line)
     }

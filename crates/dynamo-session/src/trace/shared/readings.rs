@@ -44,14 +44,15 @@ impl Readings {
         if index.records() < last.map_or(0, |last| last.index.records()) + SAVE_EVERY {
             return;
         }
-        let outdated = self.recent.len().saturating_sub(1);
-        self.recent.drain(..outdated);
+        if self.recent.len() == 2 {
+            self.recent.remove(0);
+        }
         self.recent.push(Reading { index: index.clone(), health: Rc::new(health.clone()) });
     }
 
     /// The latest one that depends on no more than this many records.
     pub(super) fn within(&self, records: usize) -> Option<&Reading> {
-        // An empty one may be of another setup.
+        // Runs with different setups have no record in common, but their empty audits differ.
         let fits = |reading: &&Reading| (1..=records).contains(&reading.records());
         self.at_change.iter().chain(&self.recent).rfind(fits)
     }

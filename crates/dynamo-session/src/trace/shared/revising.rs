@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use dynamo_check::audit::health::Health;
 use dynamo_sim::trace::{EVENT_WORK, EventId};
-use dynamo_sim::{Command, Moment, Script, Time};
+use dynamo_sim::{Command, Moment, Run, Script, Time};
 
 use super::readings::{Reading, Readings};
 use super::{AT_ONCE, SharedRun};
@@ -24,27 +24,30 @@ impl SharedRun {
 
     /// Like [`SharedRun::begin`], but takes over what this run has in common with the script's.
     pub(crate) fn revised(&self, script: Script, time: Time, work: u64) -> Self {
-        let end = Moment::end_of(time.max(script.horizon()));
-        let latest = self.latest_affordable_start(&script, end, work);
-        SharedRun { goal: time, ..self.resumed(script, latest) }.load_on(work)
+        // What lies beyond the horizon is simulated at once.
+        let latest = match time > script.horizon() {
+            true => Moment::end_of(time),
+            false => self.start_of_slices(&script, work),
+        };
+        self.resumed(script, latest).played(time, work)
     }
 
-    /// Reading cannot be sliced by itself. If too much of it is left before the change, the
-    /// simulation resumes where reading does.
-    fn latest_affordable_start(&self, script: &Script, end: Moment, work: u64) -> Moment {
+    /// Only simulating can go on in slices. So if indexing the common records would be more than
+    /// this much work, the simulation resumes earlier: where the index does.
+    fn start_of_slices(&self, script: &Script, work: u64) -> Moment {
         let run = self.get();
+        let end = Moment::end_of(script.horizon());
         let common = run.records_in_common(script, end);
-        let read = self.reading_within(common).map_or(0, |reading| reading.index.records());
-        if (common - read) as u64 <= work / EVENT_WORK {
+        let indexed = self.reading_within(common).map_or(0, |reading| reading.index.records());
+        if (common - indexed) as u64 <= work / EVENT_WORK {
             return end;
         }
-        // The reading may have ended within an instant.
-        let unread = run.trace().get(EventId(read as u32));
-        unread.map_or(end, |record| Moment::end_of(record.moment.time))
+        let first_unindexed = run.trace().get(EventId(indexed as u32));
+        first_unindexed.map_or(end, |record| Moment::end_of(record.moment.time))
     }
 
     /// The run of a script, played and read up to where it parts from this one, or to `latest`.
-    pub(crate) fn resumed(&self, script: Script, latest: Moment) -> Self {
+    fn resumed(&self, script: Script, latest: Moment) -> Self {
         let common = self.get().records_in_common(&script, latest);
         let mut run = self.get().revised(script, latest);
         run.approach(latest.time, common.saturating_sub(run.trace().len()));
@@ -52,16 +55,7 @@ impl SharedRun {
         let last = run.trace().iter().next_back().map(|(_, record)| record.moment.time);
         run.extend_to(last.unwrap_or_default());
 
-        let (mut index, mut health) = match self.reading_within(common) {
-            Some(Reading { index, health }) => {
-                (Rc::unwrap_or_clone(index), Rc::unwrap_or_clone(health))
-            }
-            None => (RunIndex::default(), Health::new(&run.script().setup)),
-        };
-        index.resume(&mut run, common);
-        // A run that is only a step on the way to another one is never audited.
-        let audited = self.health.borrow().audit().records();
-        health.follow(run.trace(), common.min(audited));
+        let (mut index, health) = self.read_up_to_change(&mut run, common);
         let at_change = Reading { index: Rc::new(index.clone()), health: Rc::new(health.clone()) };
         index.read_on(&mut run);
 
@@ -72,6 +66,21 @@ impl SharedRun {
             origin: (Rc::downgrade(&self.run), common),
             ..SharedRun::of(run, index)
         }
+    }
+
+    /// The index and the audit of the records that another run has in common with this one.
+    fn read_up_to_change(&self, run: &mut Run, common: usize) -> (RunIndex, Health) {
+        let (mut index, mut health) = match self.reading_within(common) {
+            Some(Reading { index, health }) => {
+                (Rc::unwrap_or_clone(index), Rc::unwrap_or_clone(health))
+            }
+            None => (RunIndex::default(), Health::new(&run.script().setup)),
+        };
+        index.resume(run, common);
+        // The audit goes no further than it has here. Nobody looks at the runs between two edits.
+        let audited = self.health.borrow().audit().records();
+        health.follow(run.trace(), common.min(audited));
+        (index, health)
     }
 
     /// The latest reading that depends on no more than this many records.
