@@ -1,9 +1,10 @@
 // The custom element of embed.js, and the types of its attributes and of the messages.
 import assert from "node:assert/strict";
-import { execFileSync } from "node:child_process";
-import { readFileSync } from "node:fs";
+import { execFile, execFileSync } from "node:child_process";
+import { copyFileSync, mkdtempDisposableSync, readFileSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
-import ts from "typescript";
+import { promisify } from "node:util";
 import { expect } from "../helpers/expect.mjs";
 import { inside, isDrawnUnseen, POLL } from "../helpers/hosts.mjs";
 import { hostJourney } from "../helpers/journey.mjs";
@@ -97,7 +98,6 @@ hostJourney("the types cover the documented options and the messages that an emb
     messages = (await page.evaluate(() => window.messages)).filter((it) => Object.keys(it).length > 1 || it.subject === "dynamo.ready");
   });
   assert.equal(new Set(messages.map((it) => it.subject)).size, 5);
-  const name = join(ROOT, "web", "publish", "example.ts");
   const source = `import type * as Dynamo from "./embed.js";
     export const names: (keyof Dynamo.DynamoPlaygroundAttributes)[] = ${JSON.stringify(OPTIONS)};
     export const sent: Dynamo.DynamoEmbedMessage[] = ${JSON.stringify(messages)};
@@ -113,12 +113,11 @@ hostJourney("the types cover the documented options and the messages that an emb
     element.mode = "ring";
     // @ts-expect-error A step is a number.
     export const wrong: Dynamo.DynamoHostMessage = { subject: "dynamo.set", step: "2" };`;
-  const options = { strict: true, skipDefaultLibCheck: true, types: [], lib: ["lib.es5.d.ts", "lib.dom.d.ts"] };
-  const host = ts.createCompilerHost(options);
-  const { readFile } = host;
-  host.readFile = (path) => (join(path) === name ? source : readFile(path));
-  const errors = ts.getPreEmitDiagnostics(ts.createProgram([name], options, host));
-  assert.deepEqual(errors.map((it) => ts.flattenDiagnosticMessageText(it.messageText, "\n")), []);
+  using folder = mkdtempDisposableSync(join(tmpdir(), "dynamo-"));
+  copyFileSync(join(ROOT, "web", "publish", "embed.d.ts"), join(folder.path, "embed.d.ts"));
+  writeFileSync(join(folder.path, "example.ts"), source);
+  const tsc = [join(ROOT, "node_modules", "typescript", "bin", "tsc"), "--noEmit", "--strict", "--skipDefaultLibCheck", "--lib", "es5,dom", "example.ts"];
+  await promisify(execFile)(process.execPath, tsc, { cwd: folder.path }).catch((error) => assert.fail(error.stdout || error));
 });
 
 hostJourney("an imported embed.js keeps a code block without a home, and draws one with a home before it is seen", async ({ browser, origin }) => {
