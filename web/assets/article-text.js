@@ -1,7 +1,7 @@
 // Gives the search the text of the article, which is a page of its own.
 
-/** @returns {Promise<string[]>} Each section as lines: the ID of its heading, its title, and its paragraphs. */
-globalThis.dynamoArticleText = async () => {
+// Returns each section as lines: the ID of its heading, its title, and its paragraphs.
+/** @type {{ dynamoArticleText?: () => Promise<string[]> }} */ (globalThis).dynamoArticleText = async () => {
   const page = await (await fetch("chapter.html")).text();
   // The head has a style element, which the page's policy would report.
   const article = new DOMParser().parseFromString(page.slice(page.indexOf("<main")), "text/html");
