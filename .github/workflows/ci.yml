@@ -31,7 +31,7 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with:
-          node-version: 24
+          node-version: 26
       - name: Restore tools and crates from earlier runs
         id: cache
         uses: actions/cache/restore@v5
@@ -80,7 +80,7 @@ jobs:
           fetch-depth: 0
       - uses: actions/setup-node@v5
         with:
-          node-version: 24
+          node-version: 26
       - id: list
         # Two commands, because `echo` would hide a failure of the first.
         run: |
@@ -106,7 +106,7 @@ jobs:
           fetch-depth: 0
       - uses: actions/setup-node@v5
         with:
-          node-version: 24
+          node-version: 26
       # Only the finished directory, which depends on nothing but its commit.
       - id: cache
         uses: actions/cache@v5
@@ -141,7 +141,7 @@ jobs:
           fetch-depth: 0
       - uses: actions/setup-node@v5
         with:
-          node-version: 24
+          node-version: 26
       - uses: actions/download-artifact@v7
         with:
           name: dist
@@ -174,7 +174,7 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with:
-          node-version: 24
+          node-version: 26
       - uses: actions/download-artifact@v7
         with:
           name: dist
@@ -199,7 +199,7 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with:
-          node-version: 24
+          node-version: 26
       # No cache, so that the tools are installed as on a new machine.
       - run: cargo xtask test
       - run: cargo xtask test --from smoke

@@ -27,7 +27,7 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with:
-          node-version: 24
+          node-version: 26
       # The tests of embedding hosts install mdBook with it.
       - uses: mamba-org/setup-micromamba@v3
       - run: cargo xtask test --full ${{ matrix.steps }}
