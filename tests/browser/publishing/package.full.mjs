@@ -68,7 +68,7 @@ let folder;
 before(async () => {
   folder = emptyFolder();
   await run(...npm("pack", "--ignore-scripts", "--pack-destination", folder), { cwd: ROOT, maxBuffer: 1e8 });
-  await install(folder, `./${readdirSync(folder)[0]}`, "typescript", "vite@6.4.1", "@types/reveal.js@5");
+  await install(folder, `./${readdirSync(folder)[0]}`, "typescript", "vite@8.4.6", "@types/reveal.js@5");
 }, LIMIT);
 
 after(() => folders.forEach((folder) => rmSync(folder, { recursive: true, force: true })));
