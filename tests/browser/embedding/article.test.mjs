@@ -108,8 +108,7 @@ journey("each sentence about a figure is true of its run, at any click speed", A
 });
 
 journey("the buttons work by keyboard before the simulator has loaded, and the text never moves", PHONE, async ({ page, url }) => {
-  let release;
-  const released = new Promise((resolve) => { release = resolve; });
+  const { promise: released, resolve: release } = Promise.withResolvers();
   await page.route("**/*.wasm", (route) => released.then(() => route.continue()));
   await recordResults(page);
   await page.goto(url, { waitUntil: "domcontentloaded" });
