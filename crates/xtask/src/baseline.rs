@@ -69,6 +69,8 @@ pub fn build_page(commit: &str) -> Outcome<PathBuf> {
     let failed = |error| format!("Cannot write to {}: {error}.", folder.display());
     let mut build = command("cargo");
     build.args(["run", "--quiet", "--package", "xtask", "--", "dist"]).current_dir(&source);
+    // Otherwise rustup would choose today's compiler, and not the one that the commit has pinned.
+    build.env_remove("RUSTUP_TOOLCHAIN");
     shell::run(build.env("CARGO_TARGET_DIR", source.join("target")).env_remove("PAGE"))?;
     // Moved only now, so that an interrupted build is never reused.
     fs::rename(source.join("dist"), &dist).map_err(failed)?;
