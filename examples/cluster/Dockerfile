@@ -1,5 +1,5 @@
 # The image for kubernetes.yaml. Build it from the root of the repository.
-FROM rust:1.95-bookworm AS build
+FROM rust:1.100-bookworm AS build
 COPY . /source
 RUN cargo install --locked --path /source/crates/dynamo-cli --root /usr/local
 

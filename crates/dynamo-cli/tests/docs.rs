@@ -48,7 +48,7 @@ fn follow(name: &str, page: &str) -> PathBuf {
     let _ = fs::remove_dir_all(&directory);
     fs::create_dir_all(&directory).unwrap();
     let mut sessions = 0;
-    for parts in page.split("```").collect::<Vec<_>>().chunks_exact(2) {
+    for parts in page.split("```").collect::<Vec<_>>().as_chunks::<2>().0 {
         match parts[1].split_once('\n').unwrap() {
             ("dynamo", script) => {
                 let file = parts[0].rsplit('`').find(|it| it.ends_with(".txt")).expect(parts[0]);

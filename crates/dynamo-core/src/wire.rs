@@ -4,8 +4,10 @@ mod context;
 mod digest;
 
 use alloc::vec::Vec;
+use core::convert::Infallible;
 use core::fmt;
 
+use postcard::BufferFull;
 use serde::{Deserialize, Serialize, Serializer};
 use twox_hash::XxHash64;
 
@@ -38,24 +40,26 @@ struct Bounded(Vec<u8>, usize);
 
 impl postcard::ser_flavors::Flavor for Bounded {
     type Output = Vec<u8>;
+    type PushError = BufferFull;
+    type FinalizeError = Infallible;
 
-    fn try_push(&mut self, byte: u8) -> postcard::Result<()> {
+    fn try_push(&mut self, byte: u8) -> Result<(), BufferFull> {
         if self.0.len() >= self.1 {
-            return Err(postcard::Error::SerializeBufferFull);
+            return Err(BufferFull);
         }
         self.0.push(byte);
         Ok(())
     }
 
-    fn try_extend(&mut self, bytes: &[u8]) -> postcard::Result<()> {
+    fn try_extend(&mut self, bytes: &[u8]) -> Result<(), BufferFull> {
         if bytes.len() > self.1 - self.0.len() {
-            return Err(postcard::Error::SerializeBufferFull);
+            return Err(BufferFull);
         }
         self.0.extend_from_slice(bytes);
         Ok(())
     }
 
-    fn finalize(self) -> postcard::Result<Vec<u8>> {
+    fn finalize(self) -> Result<Vec<u8>, Infallible> {
         Ok(self.0)
     }
 }

@@ -180,7 +180,7 @@ impl Comparison {
 fn forks(ancestry: &Ancestry, first_earlier: usize) -> Vec<Fork> {
     let mut forks = Vec::new();
     for (at, version) in ancestry.earlier.iter().enumerate() {
-        for (one, other) in (0..ancestry.siblings.len()).tuple_combinations() {
+        for [one, other] in (0..ancestry.siblings.len()).array_combinations() {
             if ancestry.bases[one][other].contains(version) {
                 forks.push(Fork { sides: [one, other], base: first_earlier + at });
             }

@@ -144,7 +144,7 @@ fn a_conflict_has_three_parts_and_its_values_pass_each_other() {
         let is_covered = |frame: &&&Session| {
             let items = shapes(frame, size);
             let values = items.iter().filter(|item| item.class.contains("carrier"));
-            values.tuple_combinations().any(|(one, other)| covers(one, other))
+            values.array_combinations().any(|[one, other]| covers(one, other))
         };
         let millis = writing.iter().filter(is_covered).count() * 3 * TICK;
         assert!(millis <= 400, "{millis} ms at {size:?}");

@@ -22,7 +22,7 @@ pub fn is_installed() -> Outcome<bool> {
 fn require_node() -> Outcome {
     match find("node").and(find("npm")) {
         Some(_) => Ok(()),
-        None => Err("Install Node.js 20.11 or newer, with `node` and `npm` on PATH.".to_owned()),
+        None => Err("Install Node.js 26 or newer, with `node` and `npm` on PATH.".to_owned()),
     }
 }
 

@@ -113,7 +113,7 @@ fn with_clippy(subcommand: &str) -> Command {
 /// This target has no standard library: the core does not compile if it uses that.
 fn no_std() -> Outcome {
     tools::ensure(&[Tool::NoStdTarget])?;
-    cargo("check --locked --target wasm32v1-none --package dynamo-core")
+    cargo("check --locked --target x86_64-unknown-none --package dynamo-core")
 }
 
 /// A program elsewhere uses the crates by path: it reads none of the settings in `.cargo`.

@@ -50,7 +50,7 @@ const CARGO_ABOUT: &str = "0.9.3";
 const CARGO_FUZZ: &str = "0.13.2";
 const CARGO_MUTANTS: &str = "27.1.0";
 const PAGE_TARGET: &str = "wasm32-unknown-unknown";
-const NO_STD_TARGET: &str = "wasm32v1-none";
+const NO_STD_TARGET: &str = "x86_64-unknown-none";
 
 /// Those of the tools that are not there in a usable version.
 fn missing(tools: &[Tool]) -> Outcome<Vec<Tool>> {

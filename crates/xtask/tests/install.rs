@@ -107,7 +107,7 @@ fn without_rustup_only_the_lint_needs_its_target() {
     let (success, output) = machine.run("serve");
     assert!(success && output.contains("trunk 0.21.14 serve"), "{output}");
     let (success, output) = machine.run("lint no-std");
-    assert!(!success && output.contains("wasm32v1-none is missing"), "{output}");
+    assert!(!success && output.contains("x86_64-unknown-none is missing"), "{output}");
 }
 
 #[test]

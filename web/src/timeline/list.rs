@@ -210,10 +210,7 @@ fn badge(outline: &Outline, index: usize, flaw: Option<&str>, has_draft: bool) -
     let role = match outline.items[index].question.role {
         StepRole::Predict => "Predict".to_string(),
         StepRole::Exercise => "Exercise".to_string(),
-        StepRole::Watch => match outline.exercise_of(index) {
-            Some(exercise) => format!("Part of {}", exercise + 1),
-            None => return None,
-        },
+        StepRole::Watch => format!("Part of {}", outline.exercise_of(index)? + 1),
     };
     match flaw {
         Some(flaw) => Some(warning(flaw)),

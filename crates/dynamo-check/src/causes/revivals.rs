@@ -44,7 +44,7 @@ pub(crate) fn tombstone_life(known: &Known) -> Duration {
 pub(crate) fn deleted_at(request: RequestId, known: &Known) -> Option<Time> {
     let is_delete =
         matches!(known.oracle.operation(request)?.access, Access::Put { value: None, .. });
-    Some(known.requests.get(request)?.began.1).filter(|_| is_delete)
+    is_delete.then_some(known.requests.get(request)?.began.1)
 }
 
 /// Whether the cluster collects tombstones without this node.

@@ -40,7 +40,7 @@ fn a_context_can_hold_the_first_and_third_event_without_the_second() {
 
 /// The encoding of a context that may break the invariants.
 fn encoded(vector: &Map<Actor, u64>, loose: &[Dot]) -> Vec<u8> {
-    postcard::to_allocvec(&(vector, loose)).unwrap()
+    postcard::to_vec(&(vector, loose)).unwrap()
 }
 
 #[test]

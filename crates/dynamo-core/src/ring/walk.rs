@@ -3,7 +3,7 @@
 use alloc::vec;
 use alloc::vec::Vec;
 
-use smallvec::{SmallVec, smallvec};
+use smallvec::SmallVec;
 
 use super::{Partition, Position, PreferenceList, Ring, Token};
 use crate::id::{Key, NodeId};
@@ -13,7 +13,8 @@ impl Ring {
     fn walk(&self, partition: Partition) -> impl Iterator<Item = Token> {
         let (before, after) = self.tokens.split_at(self.first_token(partition));
         // Every request walks the ring, so usual cluster sizes avoid an allocation.
-        let mut is_met: SmallVec<[bool; 64]> = smallvec![false; self.members.len()];
+        let mut is_met = SmallVec::<bool, 64>::new();
+        is_met.resize(self.members.len(), false);
         let tokens = after.iter().chain(before).copied();
         tokens
             .filter(move |token| !core::mem::replace(&mut is_met[usize::from(token.member)], true))

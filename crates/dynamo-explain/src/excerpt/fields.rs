@@ -71,7 +71,7 @@ impl Fields {
     pub fn of(view: &View, put: RequestId) -> Option<Fields> {
         let document = |put: &RequestId| match &view.requests.get(put)?.started.access {
             Access::Put { value: Some(value), replaces, .. } => {
-                Some((value, replaces)).filter(|_| value.as_str().trim_start().starts_with('{'))
+                value.as_str().trim_start().starts_with('{').then_some((value, replaces))
             }
             _ => None,
         };

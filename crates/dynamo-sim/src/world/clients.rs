@@ -18,7 +18,7 @@ use crate::script::{ContextChoice, OperationKind};
 use crate::trace::{Access, Doubt, Ended, Refused, Started};
 
 /// The puts that a client has seen of a key: mostly one.
-pub type Seen = SmallVec<[RequestId; 2]>;
+pub type Seen = SmallVec<RequestId, 2>;
 
 /// What a client holds of a key after an answer: the context, which is opaque to it, and, for the
 /// checks, the puts that the context covers.

@@ -157,7 +157,7 @@ fn wasm() -> Outcome {
 
 fn wasm_in_node() -> Outcome<std::process::Command> {
     if shell::find("node").is_none() {
-        return Err("The Wasm benchmark needs Node.js 20 or newer on PATH.".into());
+        return Err("The Wasm benchmark needs Node.js 26 or newer on PATH.".into());
     }
     wasm()?;
     let folder = root().join("target/speed");

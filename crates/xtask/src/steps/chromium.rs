@@ -65,7 +65,7 @@ fn run(suite: &str, effort: Effort) -> Outcome<Finished> {
     }
     let (shared, separate) = files(effort)?;
     let mut node = browser::node(&["--test", "--test-reporter=tap", "--test-concurrency=2"]);
-    // The limit applies to a process, and so to all journeys together. Each also has its own.
+    // This limit is for the tests that set none. Each journey has its own.
     if dynamo_seeds::sample().scale == 1 && effort == Effort::Usual {
         node.arg("--test-timeout=2400000");
     }

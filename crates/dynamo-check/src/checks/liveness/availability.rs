@@ -290,7 +290,8 @@ impl Availability {
                 Setback::LateSuspicion(why) => route.faulty.and(Some(why)),
                 Setback::Delay(delay) => Evidence::slow(delay, limit),
             };
-            Some((id, why?)).filter(|_| ends.iter().all(|it| route.includes(*it)))
+            let why = why?;
+            ends.iter().all(|it| route.includes(*it)).then_some((id, why))
         };
         let setbacks = open.setbacks.iter().chain(self.common.since(known.requests.began(request)));
         let excuse = setbacks.filter_map(excuse).min_by_key(|it| it.0).map(|it| it.1);

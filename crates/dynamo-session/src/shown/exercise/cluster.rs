@@ -260,7 +260,7 @@ impl Row<'_> {
         };
         let default = all.iter().position(|it| *it == now).unwrap_or(0);
         let chosen = all[self.choose("Strategy", all.iter().map(name).collect(), default)];
-        let action = Some(change(Change::Strategy(chosen))).filter(|_| chosen != now);
+        let action = (chosen != now).then(|| change(Change::Strategy(chosen)));
         let action = action.ok_or_else(|| "Choose another strategy first.".into());
         self.add("Change the strategy", Control::Button(action));
     }

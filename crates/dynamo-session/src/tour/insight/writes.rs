@@ -299,16 +299,25 @@ pub(super) fn handoff(scene: &Scene<'_>, step: &RunStep) -> Option<Insight> {
         if latest.len() > 1 { scene.view.primaries(scene.key) } else { step.nodes.clone() };
     owners.retain(|node| latest.iter().all(|put| scene.has(*node, *put)));
     owners.sort_unstable();
-    owners.first()?;
+    if owners.is_empty() || latest.len() > 2 {
+        return None;
+    }
     Some(match latest.len() {
         ..=1 => Insight::new(
-            format!("{} {} caught up", scene.names(&owners), english::form(owners.len(), "has", "have")),
+            format!(
+                "{} {} caught up",
+                scene.names(&owners),
+                english::form(owners.len(), "has", "have")
+            ),
             "A fallback keeps trying to reach the replica that its hint is for. Then it delivers its hint and deletes it. This is called *hinted handoff*.",
         ),
         _ => Insight::new(
             "The two writes have met",
-            format!("Fallbacks delivered them as hints. Neither put had the other in its context, so they conflict: {} now {} both, as *siblings*.", scene.names(&owners), english::form(owners.len(), "keeps", "keep")),
+            format!(
+                "Fallbacks delivered them as hints. Neither put had the other in its context, so they conflict: {} now {} both, as *siblings*.",
+                scene.names(&owners),
+                english::form(owners.len(), "keeps", "keep")
+            ),
         ),
     })
-    .filter(|_| latest.len() <= 2)
 }
