@@ -21,7 +21,7 @@ const LLVM_OPTIONS: [&str; 9] = [
     "-disable-machine-licm",
     "-disable-machine-cse",
     "-disable-licm-promotion",
-    "-enable-pre=false",
+    "-enable-scalar-pre=false",
     "-enable-load-pre=false",
 ];
 
