@@ -1,5 +1,6 @@
 //! Components and hooks that know nothing of runs: fields, dialogs, shapes as SVG.
 
+pub(crate) mod anchored;
 pub(crate) mod dialog;
 pub(crate) mod fields;
 pub(crate) mod hooks;

@@ -22,6 +22,8 @@
 //! - **Stable controls.** Yew pairs children without keys from the last one, so an `Option` or a `{
 //!   for … }` whose length changes mounts its earlier siblings again, and they lose the focus.
 //!   After a control, write `if let`, or wrap the list in `<>…</>`.
+//! - **Empty components.** Markup that comes and goes right after a component that can be empty
+//!   belongs in `Anchored` (`kit/anchored.rs`), or Yew can panic.
 //! - **The shell.** The session's `Panel` says whether a view, a tool, an inspector or an
 //!   explanation is visible. `Page` and `Embed` each have a `layout.rs`, which decides what is
 //!   shown and needs no browser, and a `parts.rs`, which draws it. `page/regions.rs` chooses the

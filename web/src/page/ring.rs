@@ -12,6 +12,7 @@ use dynamo_session::session::{Action, Branching, Replaying, Select, Session};
 use dynamo_session::shown::{Shown, trees};
 use dynamo_sim::{Command, Time};
 
+use crate::kit::anchored::Anchored;
 use crate::kit::hooks::{REDUCED_MOTION, use_media};
 use crate::kit::prelude::*;
 use crate::kit::tag;
@@ -79,7 +80,11 @@ pub(crate) fn RingArea(props: &RingProps) -> Html {
             { answered }
             { captions(session, shown, is_still) }
             { corner.clone() }
-            <div class="stage-notes">{ note(shown, &dispatch) }{ notes.clone() }{ aside(session, *surface, &dispatch) }</div>
+            <div class="stage-notes">
+                { note(shown, &dispatch) }
+                { notes.clone() }
+                <Anchored>{ aside(session, *surface, &dispatch) }</Anchored>
+            </div>
         </section>
     }
 }

@@ -12,6 +12,7 @@ use super::head::{self, Authored};
 use super::layout::{Layout, Situation, Subject};
 use super::open_link::OpenLink;
 use super::remote::Remote;
+use crate::kit::anchored::Anchored;
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::lesson::feedback::feedback;
@@ -120,9 +121,11 @@ impl Drawing<'_> {
         let notes = html! {
             <>
                 if self.are_notes_below_ring() { { self.notes() } }
-                if self.layout.is_inviting {
-                    { tag::button("button is-main invitation", "Watch this run", self.dispatch.callback::<MouseEvent>(Playback::Toggle)) }
-                }
+                <Anchored>
+                    if self.layout.is_inviting {
+                        { tag::button("button is-main invitation", "Watch this run", self.dispatch.callback::<MouseEvent>(Playback::Toggle)) }
+                    }
+                </Anchored>
             </>
         };
         html! { <RingArea session={self.pictured.clone()} shown={shown.clone()} {surface} {corner} {power} {notes} /> }
