@@ -198,3 +198,12 @@ eachSeed(import.meta, 2, (seed) => {
     assert.deepEqual(problems.splice(0).filter((it) => !/trapped on purpose|unreachable/.test(it)), []);
   });
 });
+
+journey("Undo of the only run's first step empties the open list", FREE, async ({ page }) => {
+  await perform(page, "Put");
+  await yourWork(page);
+  await expect(documents(page)).toHaveCount(1);
+  await button(page.getByRole("banner"), "Undo").click();
+  await expect(page.getByText("Nothing here yet.")).toBeVisible();
+  await clean(page);
+});

@@ -2,7 +2,8 @@
 //!
 //! An empty component finds its place through its next sibling, and Yew tells it of a new one only
 //! after the parent's render. If that render removes the sibling and also inserts something before
-//! the component, Yew panics. A component is never removed in this way, so it is a safe sibling.
+//! the component, Yew panics. A component that stays mounted is a safe sibling, so the `if` belongs
+//! inside this one.
 
 use yew::prelude::*;
 

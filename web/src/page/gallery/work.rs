@@ -6,6 +6,7 @@ use dynamo_session::storage::workspace::Workspace;
 use dynamo_sim::english;
 
 use crate::adapters::{files, library, upkeep};
+use crate::kit::anchored::Anchored;
 use crate::kit::hooks::use_window_event;
 use crate::kit::prelude::*;
 use crate::kit::tag;
@@ -54,7 +55,9 @@ pub(crate) fn YourWork() -> Html {
                 <p class="work-empty">{ "Nothing here yet. Your runs and lessons appear here as you make them, and so does an example that you change. To continue homework, open its link again." }</p>
             }
             <Rows rows={documents} />
-            if !runs.is_empty() { { untitled_runs(runs, &dispatch) } }
+            <Anchored>
+                if !runs.is_empty() { { untitled_runs(runs, &dispatch) } }
+            </Anchored>
         </div>
     }
 }
