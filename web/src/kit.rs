@@ -5,6 +5,7 @@ pub(crate) mod dialog;
 pub(crate) mod fields;
 pub(crate) mod hooks;
 pub(crate) mod icons;
+pub(crate) mod pager;
 pub(crate) mod pane;
 pub(crate) mod prelude;
 pub(crate) mod scheduler;

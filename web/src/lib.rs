@@ -24,6 +24,8 @@
 //!   After a control, write `if let`, or wrap the list in `<>…</>`.
 //! - **Empty components.** Markup that comes and goes right after a component that can be empty
 //!   belongs in `Anchored` (`kit/anchored.rs`), or Yew can panic.
+//! - **Long lists.** A list that grows with the input is rendered a page at a time, with
+//!   `kit::pager`. A page has at most about 1,000 elements.
 //! - **The shell.** The session's `Panel` says whether a view, a tool, an inspector or an
 //!   explanation is visible. `Page` and `Embed` each have a `layout.rs`, which decides what is
 //!   shown and needs no browser, and a `parts.rs`, which draws it. `page/regions.rs` chooses the

@@ -387,3 +387,18 @@ journey("a press on the time bar leaves a graded question for that step", FREE, 
   await expect(row(page, 2)).toHaveAttribute("aria-expanded", "true");
   assert.match(await text(page), /Who merges\?/);
 });
+
+journey("a long list has pages, and turns to the current step", async ({ page }) => {
+  const puts = Array.from({ length: 120 }, (_, at) => `at ${at * 100}ms c1 put cart item${at}`);
+  await openAt(page, ["setup nodes=3", ...puts].join("\n"), 11_090_000);
+  await tool(page, "Edit steps");
+  const pages = list(page).getByRole("group", { name: "Pages" });
+  await expect(pages).toContainText("Steps 101–");
+  await expect(list(page).locator(".step.is-open")).toHaveCount(1);
+  await button(pages, "Previous").click();
+  await expect(labels(page)).toHaveCount(100);
+  await button(list(page), "Next page").click();
+  await expect(pages.getByText("Steps 101–")).toBeFocused();
+  await seek(page, 90_000);
+  await expect(pages).toContainText("Steps 1–100");
+});

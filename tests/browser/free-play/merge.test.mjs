@@ -185,6 +185,24 @@ journey("six siblings of 4,096 bytes with a tombstone leave Put on a phone's scr
   assert.equal(await submit(page, 6), undefined);
 });
 
+journey("a long merge has pages, and its footer leads to the rows on any of them", async ({ page }) => {
+  const fields = (value) => JSON.stringify(Object.fromEntries(Array.from({ length: 70 }, (_, at) => [`f${at}`, value(at)])));
+  await merge(page, [fields(() => "left"), fields((at) => (at === 69 ? "right" : "old"))], fields(() => "old"));
+  const pages = page.getByRole("group", { name: "Pages" });
+  await expect(pages).toContainText("Rows 1–32 of 70");
+  await expect(page.locator(".merge .is-choice")).toHaveCount(32);
+  await button(page, /^Three-way/).click();
+  await button(page, "Put merged value").click();
+  await expect(pages).toContainText("Rows 65–70 of 70");
+  await expect(row(page, "f69").getByRole("radio").first()).toBeFocused();
+  await row(page, "f69").getByRole("radio").first().check();
+  await button(pages, "Previous").click();
+  await expect(warnings(page)).toHaveCount(0);
+  await button(page, /1 warning$/).click();
+  await expect(warnings(page)).toBeFocused();
+  assert.equal(await submit(page), fields(() => "left"));
+});
+
 journey("in an exercise, the table does not give the answer away", { hash: "#lesson=a-busy-friday&step=4", frame: FAST }, async ({ page }) => {
   await page.evaluate(() => ["c1 get family", "c2 get family", 'c1 put family "milk, eggs, tea"', 'c2 put family "milk, eggs, jam"'].forEach((line, index) => {
     dynamo.act(line);

@@ -5,6 +5,7 @@ mod cells;
 mod conflict;
 mod form;
 mod layout;
+mod listing;
 mod markup;
 mod matching;
 mod outlook;

@@ -30,6 +30,7 @@ use super::labels;
 use crate::kit::fields::is_within;
 use crate::kit::hooks::{find, focus_first, reveal, use_window_event};
 use crate::kit::icons::Icon;
+use crate::kit::pager::use_pager;
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::state::store::{Dispatch, use_dispatch};
@@ -42,6 +43,7 @@ use slices::use_slices;
 
 /// Automatic captions are listed for this many steps, because each needs the state at its time.
 const MOST_CAPTIONS: usize = 60;
+const STEPS_PER_PAGE: usize = 100;
 /// Where the focus goes after a move: to the same arrow, unless that is now disabled.
 const AFTER_MOVE_UP: &str = ".step-arrange > :first-child:enabled,.is-open > .step-row";
 const AFTER_MOVE_DOWN: &str = ".step-arrange > :nth-child(2):enabled,.is-open > .step-row";
@@ -100,12 +102,14 @@ pub(crate) fn StepList(props: &StepListProps) -> Html {
     let selected = current.map(|it| if end(*last_pressed) == end(it) { *last_pressed } else { it });
     let (open_question, on_open_question) = use_open_question(*current, outline.graded.len());
     let open = selected.filter(|_| open_question.is_none());
+    let page = use_pager(selected, selected.unwrap_or(0)).page(steps.len(), STEPS_PER_PAGE);
     // Neither depends on the texts, so typing does not run them again.
-    let roles = outline.items.iter().enumerate().map(|(index, it)| {
-        (it.caption.is_empty(), it.question.goal.clone(), outline.exercise_of(index))
+    let roles = outline.items.iter().map(|it| {
+        (it.caption.is_empty(), it.question.goal.clone(), it.question.role == StepRole::Exercise)
     });
+    let roles = (roles.collect::<Vec<_>>(), outline.sections());
     let script = run.get().script().without_comments();
-    let facts = use_memo((script.setup, script.lines, roles.collect::<Vec<_>>()), |_| {
+    let facts = use_memo((script.setup, script.lines, roles), |_| {
         (automatic_captions(run), RefCell::new(outline.review(run)))
     });
     let (automatic, defects, shared) = (&facts.0, facts.1.borrow().defects.clone(), facts.clone());
@@ -120,7 +124,8 @@ pub(crate) fn StepList(props: &StepListProps) -> Html {
     let (refused, unchecked) = (refusals(run), session.unchecked_answers());
     let render = use_force_update();
     let on_checked = Callback::from(move |()| render.force_update());
-    let rows = labels::of(run, focus.as_ref()).into_iter().enumerate().map(|(index, label)| {
+    let labels = labels::of(run, focus.as_ref());
+    let rows = page.rows.clone().map(|index| {
         let (item, is_open) = (&outline.items[index], open == Some(index));
         let defect = defects.iter().find(|it| it.0 == index).map(|it| it.1);
         let own: Vec<usize> = lines(run.get().trace(), &steps[index]).collect();
@@ -145,7 +150,7 @@ pub(crate) fn StepList(props: &StepListProps) -> Html {
         html! {
             <li key={index} class={classes!("step", is_open.then_some("is-open"))}>
                 <button type="button" class="step-row" aria-expanded={is_open.to_string()} {onclick}>
-                    <span class="step-index">{ index + 1 }</span>{ " " }{ label.inline() }{ " " }
+                    <span class="step-index">{ index + 1 }</span>{ " " }{ labels[index].inline() }{ " " }
                     if !is_open {
                         <span class={classes!("step-text", text.is_none().then_some("is-automatic"))}>{ text.map_or(automatic, |it| it) }</span>
                         if let Some(badge) = badge(&outline, index, flaw, has_draft) { { " " }{ badge } }
@@ -183,7 +188,9 @@ pub(crate) fn StepList(props: &StepListProps) -> Html {
                 { title }
                 { super::missing::notes(run, &dispatch) }
                 if steps.is_empty() { { tag::hint("Each put, get or fault becomes a step here. You can then caption it, or make it a question for students.") } }
+                { page.head("Steps") }
                 <ol class="plain">{ for rows }</ol>
+                { page.foot() }
                 { tag::button("link steps-add", open.filter(|it| it + 1 < steps.len()).map_or("Add steps".into(), |it| format!("Add steps after step {}", it + 1)), add) }
                 if !steps.is_empty() || !outline.graded.is_empty() {
                     <GradedQuestions fields={fields.clone()} questions={outline.graded.clone()} open={open_question} on_open={on_open_question} />

@@ -15,6 +15,7 @@ use dynamo_sim::english;
 use dynamo_sim::view::NodeView;
 
 use super::layout::{facts, list, section, title};
+use crate::kit::pager::{Pager, use_pager};
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::kit::text::fact;
@@ -25,13 +26,15 @@ use crate::state::store::Dispatch;
 pub(crate) struct Opened {
     menu: UseStateHandle<bool>,
     all_keys: UseStateHandle<bool>,
+    key_pager: Pager,
 }
 
 #[hook]
 pub(crate) fn use_opened() -> Opened {
     let menu = use_state_eq(|| false);
     let all_keys = use_state_eq(|| false);
-    Opened { menu, all_keys }
+    let key_pager = use_pager(*all_keys, 0);
+    Opened { menu, all_keys, key_pager }
 }
 
 pub(crate) fn inspect(shown: &Shown, dispatch: &Dispatch, id: NodeId, open: &Opened) -> Html {
@@ -56,7 +59,10 @@ pub(crate) fn inspect(shown: &Shown, dispatch: &Dispatch, id: NodeId, open: &Ope
         actions::actions(shown, dispatch, id, &open.menu),
         section("Machine", conditions.collect()),
         beliefs::beliefs(shown, dispatch, id, node),
-        section("On its disk", disk::rows(shown, dispatch, id, node, &open.all_keys)),
+        section(
+            "On its disk",
+            disk::rows(shown, dispatch, id, node, &open.all_keys, &open.key_pager),
+        ),
         beliefs::membership(shown, dispatch, id, node),
         section("Waiting for", waits(shown, id, node).iter().map(phrase).collect()),
         tag::fold("Tokens, storage engine and timers", internals(shown, id, node)),

@@ -4,11 +4,12 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
-use dynamo_merge::{CardLine, Comparison, Draft, Rule, Start, folds};
+use dynamo_merge::{CardLine, Comparison, Draft, Rule, Start};
 use dynamo_sim::english;
 use yew::prelude::*;
 
 use super::layout::Layout;
+use super::listing::Entry;
 use super::markup::{all, div, one_line, span, wrapped};
 use super::outlook::Outlook;
 use crate::kit::fields::on_type;
@@ -31,8 +32,8 @@ pub(crate) struct Cards<'a> {
     /// The first line of each fold that is open.
     pub unfolded: &'a [usize],
     pub on_fold: Callback<usize>,
-    /// How many warnings have been drawn. The footer leads to them by number.
-    pub warnings: Cell<usize>,
+    /// The number of the next warning, on all pages. The footer leads to them by number.
+    pub next_warning: Cell<usize>,
 }
 
 /// The cells of one line, before the layout places them.
@@ -58,14 +59,24 @@ impl Strip {
 }
 
 impl Cards<'_> {
-    /// All cards. `cautions` are about the whole result.
-    pub(crate) fn html(&self, lines: &[CardLine], cautions: &[String]) -> Html {
+    /// All cards, with the entries of one page. `cautions` are about the whole result, and their
+    /// numbers begin with `first_caution`.
+    pub(crate) fn html(
+        &self,
+        entries: &[Entry<'_>],
+        cautions: &[String],
+        first_caution: usize,
+    ) -> Html {
         let mut strips = vec![self.heads()];
         if self.draft.is_text {
-            strips.push(self.as_text(lines));
+            strips.push(self.as_text(entries));
         } else {
-            self.add_lines(lines, &mut strips);
+            strips.extend(entries.iter().map(|entry| match entry.folded {
+                Some(count) => self.fold(entry.at, entry.line, count),
+                None => self.line(entry.at, entry.line),
+            }));
         }
+        self.next_warning.set(first_caution);
         let result = cautions.iter().map(|text| self.warning(text, Html::default())).collect();
         strips.push(self.strip("is-end", &|_| Html::default(), result));
 
@@ -132,30 +143,18 @@ impl Cards<'_> {
         self.strip("is-head", &side, result)
     }
 
-    fn add_lines(&self, lines: &[CardLine], strips: &mut Vec<Strip>) {
-        let (folds, mut hidden) = (folds(lines), 0..0);
-        for (at, line) in lines.iter().enumerate() {
-            if let Some(fold) = folds.iter().find(|fold| fold.start == at) {
-                strips.push(self.fold(at, line, fold.len()));
-                if !self.unfolded.contains(&at) {
-                    hidden = fold.clone();
-                }
-            }
-            if hidden.contains(&at) {
-                continue;
-            }
-            let row = line.row.map(|row| &self.comparison.rows()[row]);
-            let class = match (line.is_choice, line.is_open) {
-                (false, _) => "is-common",
-                (true, false) => "is-choice",
-                (true, true) => "is-choice is-open",
-            };
-            strips.push(Strip {
-                key: row.map_or(at as u64, |row| row.id).to_string(),
-                label: row.filter(|_| line.is_choice).map(|row| row.label().into()),
-                depth: line.depth,
-                ..self.strip(class, &|column| self.side(line, column), self.result(line))
-            });
+    fn line(&self, at: usize, line: &CardLine) -> Strip {
+        let row = line.row.map(|row| &self.comparison.rows()[row]);
+        let class = match (line.is_choice, line.is_open) {
+            (false, _) => "is-common",
+            (true, false) => "is-choice",
+            (true, true) => "is-choice is-open",
+        };
+        Strip {
+            key: row.map_or(at as u64, |row| row.id).to_string(),
+            label: row.filter(|_| line.is_choice).map(|row| row.label().into()),
+            depth: line.depth,
+            ..self.strip(class, &|column| self.side(line, column), self.result(line))
         }
     }
 
@@ -182,7 +181,7 @@ impl Cards<'_> {
     }
 
     /// Each value as one text. While a row is open, the result has what is settled so far.
-    fn as_text(&self, lines: &[CardLine]) -> Strip {
+    fn as_text(&self, entries: &[Entry<'_>]) -> Strip {
         let (draft, choose) = (self.draft.clone(), self.choose.clone());
         let oninput = on_type(move |text| choose.emit(draft.starting(Start::Typed(text))));
         let (value, placeholder) = match self.comparison.text(self.draft) {
@@ -196,7 +195,7 @@ impl Cards<'_> {
         let field = html! {
             <textarea id="merge-text" class="input mono" rows="6" spellcheck="false" autocapitalize="none" autocorrect="off" aria-label="Merged value" {placeholder} {value} {oninput} />
         };
-        let warnings = lines.iter().map(|line| self.warnings(line)).collect();
+        let warnings = entries.iter().map(|entry| self.warnings(entry.line)).collect();
         let side = |column| self.value(column).map_or_else(|| one_line(None, &[], 0), wrapped);
         self.strip("is-text", &side, all(vec![field, warnings]))
     }

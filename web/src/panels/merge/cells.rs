@@ -106,7 +106,7 @@ impl Cards<'_> {
     }
 
     pub(crate) fn warning(&self, sentence: &str, remedy: Html) -> Html {
-        let id = format!("warning-{}", self.warnings.replace(self.warnings.get() + 1));
+        let id = format!("warning-{}", self.next_warning.replace(self.next_warning.get() + 1));
         html! { <p {id} class="merge-warning" tabindex="-1" data-say="text">{ format!("{sentence} ") }{ remedy }</p> }
     }
 

@@ -17,11 +17,13 @@ use itertools::Itertools;
 
 use super::cards::Cards;
 use super::layout::Layout;
+use super::listing;
 use super::markup::{all, div, one_line, span};
 use super::outlook::Outlook;
 use super::rules::Offer;
 use crate::kit::fields::{on_submit, switch};
 use crate::kit::hooks::{focus_first, use_size};
+use crate::kit::pager::use_pager;
 use crate::kit::pane::rewind;
 use crate::kit::prelude::*;
 use crate::kit::tag::button;
@@ -82,10 +84,28 @@ pub(crate) fn MergeTable(MergeTableProps { shown, merging, brief }: &MergeTableP
     // A small embed scrolls as a whole, and the button that opened the merge was at its end.
     use_effect_with((node.clone(), width > 0.0), |(node, _)| rewind(node));
     // The layout depends only on the siblings, so that no choice or typed letter changes it.
-    let layout = use_memo((draft.conflict, width as usize), |(_, width)| {
+    let plain_lines = use_memo(draft.conflict, |_| {
         let blank = Draft::default();
-        Layout::of(&Comparison::of(ancestry, &blank, true).lines(&blank), puts.len(), *width)
+        Comparison::of(ancestry, &blank, true).lines(&blank)
     });
+    let layout = use_memo((draft.conflict, width as usize), |(_, width)| {
+        Layout::of(&plain_lines, puts.len(), *width)
+    });
+
+    let lines = use_memo(draft.clone(), |draft| comparison.lines(draft));
+    let entries = match draft.is_text {
+        true => listing::of_text(&lines),
+        false => listing::of_table(&lines, &unfolded),
+    };
+    let first_open = entries.iter().position(|entry| entry.line.is_open);
+    // A choice does not turn the page, or the next click would land in another row.
+    let pager = use_pager((draft.conflict, draft.is_text), first_open.unwrap_or(0));
+    let page = pager.page(entries.len(), listing::page_size(puts.len()));
+    let warned_entries = listing::warnings(&entries);
+    let focus_open = {
+        let page = page.clone();
+        Callback::from(move |()| page.focus(first_open, OPEN))
+    };
 
     let chip = |name, number| Chip { name, hue: Some(hue(number)), is_hollow: false };
     let chip_of = |put: &RequestId| {
@@ -119,28 +139,32 @@ pub(crate) fn MergeTable(MergeTableProps { shown, merging, brief }: &MergeTableP
         choose: send.reform(|it| Merge::Choose(Rc::new(it))),
         unfolded: &unfolded,
         on_fold,
-        warnings: Cell::new(0),
+        next_warning: Cell::new(warned_entries.partition_point(|entry| *entry < page.rows.start)),
     };
-    let body = cards.html(&comparison.lines(draft), &cautions(&cards));
+    let cautions = cautions(&cards);
+    let body = cards.html(&entries[page.rows.clone()], &cautions, warned_entries.len());
     let error = comparison.value(draft).err();
     let onsubmit = {
         let (send, was_submitted, is_ready) =
             (send.clone(), was_submitted.setter(), error.is_none());
+        let focus_open = focus_open.clone();
         on_submit(move || match is_ready {
             true => send.emit(Merge::Put),
             false => {
-                focus_first(OPEN);
+                focus_open.emit(());
                 was_submitted.set(true);
             }
         })
     };
 
-    let count = cards.warnings.get();
+    let count = warned_entries.len() + cautions.len();
     let warnings = (count > 0).then(|| {
         let label = english::counted(count, "warning");
+        let page = page.clone();
         button("merge-jump is-warning", label, move |_| {
             let visited = visited_warnings.replace_with(|visited| *visited + 1);
-            focus_first(&format!("#warning-{}", visited % count));
+            let number = visited % count;
+            page.focus(warned_entries.get(number).copied(), &format!("#warning-{number}"));
         })
     });
     let other = Draft { is_text: !draft.is_text, ..Draft::clone(draft) };
@@ -159,9 +183,9 @@ pub(crate) fn MergeTable(MergeTableProps { shown, merging, brief }: &MergeTableP
     let put_class = if error.is_none() { "button is-main" } else { "button" };
     let status = match error.filter(|_| *was_submitted) {
         Some(error) => {
-            html! { <p class="merge-status error" role="alert">{ to_open_row(error) }</p> }
+            html! { <p class="merge-status error" role="alert">{ to_open_row(error, &focus_open) }</p> }
         }
-        None => status(&cards),
+        None => status(&cards, &focus_open),
     };
     let title =
         format!("{} merges {} siblings of “{}”", read.client, puts.len(), text(key.as_str()));
@@ -176,7 +200,9 @@ pub(crate) fn MergeTable(MergeTableProps { shown, merging, brief }: &MergeTableP
                     { div("merge-ancestor", None, ancestor(merging, &cards.choose, &chip_of)) }
                 </div>
                 { offer.request() }
+                { page.head(if draft.is_text { "Rows with warnings" } else { "Rows" }) }
                 { body }
+                { page.foot() }
                 if outlook.is_some_and(|it| it.is_dotted) {
                     <p class="hint">{ "A " }<Term name="dot" />{ " names one write, and its context those that it replaces: [n1:2] means the first two of node n1." }</p>
                 }
@@ -265,7 +291,7 @@ fn cautions(Cards { comparison, draft, chips, outlook, .. }: &Cards<'_>) -> Vec<
 }
 
 /// The rows that are open, or else the exact text that will be stored.
-fn status(Cards { comparison, draft, merged, .. }: &Cards<'_>) -> Html {
+fn status(Cards { comparison, draft, merged, .. }: &Cards<'_>, focus_open: &Callback<()>) -> Html {
     let (class, name, content) = match comparison.text(draft) {
         Ok(value) => {
             let value = one_line(value.as_deref(), &[], EXCERPT);
@@ -273,7 +299,8 @@ fn status(Cards { comparison, draft, merged, .. }: &Cards<'_>) -> Html {
             ("merge-value", Some("Merged version"), all(parts))
         }
         Err(_) => {
-            ("merge-status", None, comparison.open_rows(draft).map(to_open_row).unwrap_or_default())
+            let open = comparison.open_rows(draft).map(|text| to_open_row(text, focus_open));
+            ("merge-status", None, open.unwrap_or_default())
         }
     };
     // A screen reader would repeat the whole text after each typed letter.
@@ -281,6 +308,6 @@ fn status(Cards { comparison, draft, merged, .. }: &Cards<'_>) -> Html {
     html! { <div {class} data-say={say} data-say-as={name}>{ content }</div> }
 }
 
-fn to_open_row(text: String) -> Html {
-    button("merge-jump", span("", text.into()), |_| _ = focus_first(OPEN))
+fn to_open_row(text: String, focus_open: &Callback<()>) -> Html {
+    button("merge-jump", span("", text.into()), focus_open.reform(|_: MouseEvent| ()))
 }

@@ -6,6 +6,8 @@ use crate::parts::Abridged;
 
 /// A value with more characters may not fit into its line.
 const LONGEST_PLAIN: usize = 24;
+/// Each break after a comma is an element, so a text with more commas wraps at any character.
+const MOST_BREAKS: usize = 64;
 
 #[inline(never)]
 pub(crate) fn span(class: &'static str, content: Html) -> Html {
@@ -29,6 +31,9 @@ pub(crate) fn wrapped(text: &str) -> Html {
 
 /// Compact JSON has no spaces, so a line may also end after a comma.
 fn breakable(text: &str) -> Html {
+    if text.matches(',').count() > MOST_BREAKS {
+        return text.into();
+    }
     text.split_inclusive(',').map(|part| html! { <>{ part }<wbr /></> }).collect()
 }
 

@@ -7,6 +7,7 @@ use dynamo_session::shown::phrase::{Detail, Phrase};
 use dynamo_sim::view::NodeView;
 use dynamo_sim::{Command, english};
 
+use crate::kit::pager::Pager;
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::panels::inspector::layout;
@@ -15,6 +16,7 @@ use crate::state::store::Dispatch;
 
 /// How many replicas, and how many hints, are listed before "Show all".
 const FEW: usize = 3;
+const ROWS_PER_PAGE: usize = 50;
 
 pub(crate) fn rows(
     shown: &Shown,
@@ -22,6 +24,7 @@ pub(crate) fn rows(
     id: NodeId,
     node: &NodeView,
     shows_all: &UseStateHandle<bool>,
+    pager: &Pager,
 ) -> Vec<Html> {
     let is_whole = **shows_all;
     let row = |slot: &Slot, set: &Versions| {
@@ -41,21 +44,29 @@ pub(crate) fn rows(
             Store::Hints(owner) => hint(format!("hint for {}", shown.view.name(owner)).into(), row),
         }
     };
-    let (mut rows, mut hints, mut replicas) = (Vec::new(), Vec::new(), Vec::new());
+    let (mut focused, mut hints, mut replicas) = (Vec::new(), Vec::new(), Vec::new());
     for (slot, set) in node.disk.iter() {
         let group = match slot.store {
-            _ if shown.focus.as_ref() == Some(&slot.key) => &mut rows,
+            _ if shown.focus.as_ref() == Some(&slot.key) => &mut focused,
             Store::Hints(_) => &mut hints,
             Store::Main => &mut replicas,
         };
         if is_whole || group.len() < FEW {
-            group.push(row(slot, set));
+            group.push((slot, set));
         }
     }
-    let listed = rows.len() + hints.len() + replicas.len();
+    let others = [hints, replicas].concat();
+    let listed = focused.len() + others.len();
+    let page = pager.page(others.len(), ROWS_PER_PAGE);
+    let mut rows: Vec<Html> = focused.iter().map(|(slot, set)| row(slot, set)).collect();
     rows.extend(lacking(shown, id));
-    rows.append(&mut hints);
-    rows.append(&mut replicas);
+    if others.len() > ROWS_PER_PAGE {
+        rows.push(page.head("Rows"));
+    }
+    rows.extend(others[page.rows.clone()].iter().map(|(slot, set)| row(slot, set)));
+    if page.rows.end < others.len() {
+        rows.push(page.foot());
+    }
     if is_whole || listed < node.disk.len() {
         let hints = node.hints().count();
         let keys = english::counted(node.disk.len() - hints, "key");
