@@ -14,7 +14,7 @@ use dynamo_sim::links::Links;
 use dynamo_sim::trace::{Access, Ended, EventId, Record, Started, Trace};
 use dynamo_sim::{Setup, Time, TraceEvent};
 
-use crate::oracle::{Ack, Oracle, Witnessed, writers};
+use crate::oracle::{Ack, Oracle, Witnessed, set_of, writers};
 use concurrency::{Before, LastRead};
 pub use concurrency::{Concurrent, Unseen};
 pub use discards::{Discard, Skew};
@@ -295,9 +295,11 @@ impl Audit {
         }
         let missing = self.oracle.puts.missing_from(&writers(returned), key);
         // A lost write has been flagged already, and would otherwise flag every later read.
-        let missing = without(&missing, self.lost.get(key).map_or(&[], Vec::as_slice));
-        let latest = missing.iter().filter_map(|put| acks.iter().rposition(|it| it.write == *put));
-        let ack = &acks[latest.max()?];
+        let missing = set_of(without(&missing, self.lost.get(key).map_or(&[], Vec::as_slice)));
+        if missing.is_empty() {
+            return None;
+        }
+        let ack = acks.iter().rfind(|it| missing.contains(&it.write))?;
         Some((Anomaly::MissedSibling, *ack))
     }
 

@@ -17,8 +17,8 @@ use dynamo_sim::trace::{Access, DiskFault, Ended, EventId, Record, Started};
 use dynamo_sim::{Command, Time, TraceEvent};
 
 use crate::by_request::ByRequest;
-pub(crate) use puts::{Overruled, Puts, puts_in};
-use puts::{PutSet, Stamp};
+use puts::Stamp;
+pub(crate) use puts::{Overruled, PutSet, Puts, puts_in, set_of};
 pub use reads::Read;
 pub(crate) use reads::{Ack, writers};
 pub(crate) use witnessed::Witnessed;
@@ -135,8 +135,8 @@ impl Oracle {
             TraceEvent::CommandApplied { command, .. } => self.links.apply(command),
             TraceEvent::OperationStarted(started) => {
                 self.operations.insert(started.request, Shared::new(started.clone()));
-                if let Access::Put { replaces, context, .. } = &started.access {
-                    self.puts.begin(id, started.request, &started.key, replaces);
+                if let Access::Put { value, replaces, context, .. } = &started.access {
+                    self.puts.begin(id, started.request, &started.key, replaces, value.is_none());
                     if *context == ContextChoice::Forged {
                         self.puts.forge(started.request);
                     }

@@ -2,6 +2,7 @@
 //! Nothing here comes from what nodes report about each other.
 
 use std::mem::discriminant;
+use std::ops::Range;
 
 use dynamo_core::id::Subject;
 use dynamo_core::knob::Knob;
@@ -50,6 +51,7 @@ pub(crate) struct Fault {
 
 #[derive(Clone, Debug)]
 pub(crate) struct Faults {
+    /// In the order of their events.
     pub(crate) all: Vec<Fault>,
     /// When a node was down, or waited for the ring after a wipe.
     outages: Vec<(NodeId, Span, Source)>,
@@ -103,7 +105,15 @@ impl Faults {
 
     /// The command of this event, or the one that caused this crash or disk fault.
     pub(crate) fn at(&self, event: EventId) -> Option<Source> {
-        self.all.iter().rposition(|it| it.event == event && it.time.is_some()).map(Source::Fault)
+        self.within((event, event))
+            .rfind(|index| self.all[*index].time.is_some())
+            .map(Source::Fault)
+    }
+
+    /// The indices of the faults in a span.
+    fn within(&self, (from, to): Span) -> Range<usize> {
+        self.all.partition_point(|it| it.event < from)
+            ..self.all.partition_point(|it| it.event <= to)
     }
 
     /// The index of the command or setting behind a source.
@@ -113,10 +123,9 @@ impl Faults {
     }
 
     /// The last command in a span that passes a test.
-    pub(crate) fn last(&self, (from, to): Span, test: &dyn Fn(&Command) -> bool) -> Option<Source> {
-        let fits =
-            |it: &Fault| (from..=to).contains(&it.event) && !it.is_effect && test(&it.command);
-        self.all.iter().rposition(fits).map(Source::Fault)
+    pub(crate) fn last(&self, span: Span, test: &dyn Fn(&Command) -> bool) -> Option<Source> {
+        let fits = |it: &Fault| !it.is_effect && test(&it.command);
+        self.within(span).rfind(|index| fits(&self.all[*index])).map(Source::Fault)
     }
 
     pub(crate) fn ever(&self, test: &dyn Fn(&Command) -> bool) -> Option<Source> {

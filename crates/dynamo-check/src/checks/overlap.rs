@@ -20,6 +20,10 @@
 //! A get that demands answers of owners hears so many of them, however many seem down. An owner that
 //! was silent for too long counts as down though the phi detector has not given it up yet.
 
+mod missed;
+#[cfg(test)]
+mod tests;
+
 use dynamo_core::collections::Set;
 use dynamo_core::ring::Replica;
 use dynamo_core::{NodeId, RequestId, Store};
@@ -33,6 +37,7 @@ use crate::clients::Rule;
 use crate::detail::REMOVAL;
 use crate::model::{Reply, Round};
 use crate::oracle::writers;
+use missed::MissedPuts;
 
 pub(crate) const MUST_OVERLAP: &str = "although their quorums must overlap";
 
@@ -45,6 +50,7 @@ pub(crate) struct Overlap {
     /// The number of stale reads without a guarantee, and the first.
     skipped: Option<(u32, Note)>,
     has_breach: bool,
+    missed: MissedPuts,
 }
 
 /// R - S for a get.
@@ -94,20 +100,32 @@ fn must_find(put: RequestId, began: EventId, heard: usize, known: &Known) -> boo
         || recovery.is_some_and(|it| overlaps(it.replicas, it.at))
 }
 
+fn had_removal(put: RequestId, known: &Known) -> bool {
+    !known.transitions.removals_since(known.oracle.puts.began(put)).is_empty()
+}
+
+/// Whether a get that heard so many owners is guaranteed to find a put.
+fn is_promised(put: RequestId, get: &Started, heard: usize, known: &Known) -> bool {
+    let requests = &known.requests;
+    let zone = requests.zone(get.request);
+    requests.rounds(get.request).iter().all(|it| !it.is_outside)
+        && (must_find(put, requests.began(get.request), heard, known)
+            || (zone.is_some() && requests.zone(put) == zone || !had_removal(put, known))
+                && gap(put, get, known).is_none())
+}
+
 impl Overlap {
     fn judge(&mut self, get: &Started, found: &Set<RequestId>, step: &mut Step) {
         let (known, puts) = (step.known, &step.known.oracle.puts);
-        let (began, zone) = (known.requests.began(get.request), known.requests.zone(get.request));
-        let had_removal = |put| !known.transitions.removals_since(puts.began(put)).is_empty();
-        let is_promised = |put: &RequestId| {
-            known.requests.rounds(get.request).iter().all(|it| !it.is_outside)
-                && (must_find(*put, began, heard(get, known), known)
-                    || (zone.is_some() && known.requests.zone(*put) == zone || !had_removal(*put))
-                        && gap(*put, get, known).is_none())
-        };
-        let mut missed = puts.missing_from(found, &get.key);
-        missed.retain(|put| puts.acknowledged(*put).is_some_and(|it| it < began));
-        let (promised, skipped): (Vec<_>, Vec<_>) = missed.into_iter().partition(is_promised);
+        let began = known.requests.began(get.request);
+        let is_earlier = |put: &RequestId| puts.acknowledged(*put).is_some_and(|it| it < began);
+        let missed = puts.missing_set(found, &get.key);
+        let mut earlier = puts.list(&missed, &get.key).filter(is_earlier);
+        let Some(newest) = earlier.next_back() else { return };
+        let heard = heard(get, known);
+        let mut promised = self.missed.candidates(&missed, get, heard, known);
+        promised.retain(|put| is_earlier(put) && is_promised(*put, get, heard, known));
+        let skipped = earlier.chain([newest]).rfind(|put| !is_promised(*put, get, heard, known));
         let breach = |put, why: &str, step: &Step| Finding {
             missed_by: Some(get.request),
             statement: Some(format!(
@@ -116,13 +134,13 @@ impl Overlap {
             )),
             ..step.breach_of(put)
         };
-        if let Some(put) = skipped.last().copied() {
+        if let Some(put) = skipped {
             if self.skipped.is_none() || step.is_replay() {
                 let evidence = Evidence::missed(put, get, known);
                 let found = match evidence {
                     Some(_) => breach(put, "", step),
                     // This check also discounts removals that the put has outlived.
-                    None if had_removal(put) => Finding {
+                    None if had_removal(put, known) => Finding {
                         remedy: REMOVAL.remedy.map(String::from),
                         ..breach(put, &format!("because {}", REMOVAL.statement), step)
                     },
@@ -152,6 +170,7 @@ impl Property for Overlap {
     }
 
     fn see(&mut self, step: &mut Step) {
+        self.missed.see(step.id, step.known);
         if let TraceEvent::OperationEnded { request, ended: Ended::Found { siblings } } =
             &step.record.event
             && let Some(get) = step.known.oracle.operation(*request)

@@ -48,7 +48,8 @@ impl Resurrection {
     /// not its tombstone was collected.
     fn count_undeleted(&mut self, siblings: &[Sibling], since: EventId, step: &mut Step) {
         let (known, oracle) = (step.known, &step.known.oracle);
-        for put in siblings.iter().filter(|it| it.value.is_some()).map(|it| it.request) {
+        let values = siblings.iter().filter(|it| it.value.is_some()).map(|it| it.request);
+        for put in values.filter(|put| oracle.puts.may_be_deleted(*put)) {
             let acks = oracle.puts.key_of(put).map_or(&[][..], |key| oracle.acks(key));
             let is_undone = |delete: &RequestId| {
                 oracle.puts.acknowledged(*delete).is_some_and(|it| it < since)

@@ -37,6 +37,8 @@ pub(crate) struct Losses {
     open: Map<RequestId, Option<Loss>>,
     recovered: Map<RequestId, Recovery>,
     changes: Map<Key, Shared<Vec<Removed>>>,
+    /// The last event in which any put recovered.
+    pub(crate) last_recovery: Option<EventId>,
 }
 
 /// The last time that a put recovered.
@@ -107,6 +109,7 @@ impl Losses {
             if owners.iter().all(|has| has(put)) {
                 let fault = self.open.remove(&put).flatten();
                 self.recovered.insert(put, Recovery { at, replicas: owners.len(), fault });
+                self.last_recovery = Some(at);
             }
         }
     }

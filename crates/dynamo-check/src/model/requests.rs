@@ -120,6 +120,8 @@ pub(crate) struct Requests {
     all: ByRequest<Shared<Request>>,
     /// The round that the last event gave a response.
     pub(crate) responded: Option<(RequestId, Endpoint)>,
+    /// The request whose zones or stored replicas the last event may have changed.
+    pub(crate) changed: Option<RequestId>,
 }
 
 impl Requests {
@@ -155,6 +157,7 @@ impl Requests {
 
     pub(crate) fn see(&mut self, id: EventId, record: &Record, state: &State) -> Option<()> {
         self.responded = None;
+        self.changed = None;
         let (task, landed) = (|| state.io.disks.get(&id), state.io.landed.as_ref());
         match &record.event {
             TraceEvent::OperationStarted(started) => {
@@ -236,6 +239,7 @@ impl Requests {
     fn stored(&mut self, put: RequestId, by: Endpoint, ack: (NodeId, EventId), state: &State) {
         let oracle = state.oracle;
         let Some(key) = oracle.puts.key_of(put) else { return };
+        self.changed = Some(put);
         let has_it = oracle.puts.is_covered(put, &oracle.puts_at(key, &(ack.0, Store::Main)));
         if let Some(round) = self.edit(put, by).filter(|it| has_it && it.owners.contains(&ack.0)) {
             round.stored.extend((!state.transitions.is_gone(ack.0)).then_some(ack));
@@ -243,6 +247,7 @@ impl Requests {
     }
 
     fn coordinates(&mut self, (of, by, id): Plan, asked: &[Replica], state: &State) -> Option<()> {
+        self.changed = Some(of);
         let (started, request) = (state.oracle.operation(of)?, self.all.get_mut(&of)?);
         let (request, transitions) = (Shared::make_mut(request), state.transitions);
         let is_get = state.oracle.key_of_get(of).is_some();

@@ -53,7 +53,7 @@ impl Read<'_> {
             let delete = deletes.find(|it| self.oracle.resurrects(self.returned, value, it.write));
             Some((value, *delete?))
         };
-        values.filter_map(undone).collect()
+        values.filter(|value| self.oracle.puts.may_be_deleted(*value)).filter_map(undone).collect()
     }
 }
 

@@ -30,8 +30,10 @@ impl Witnessed {
         found: Option<&Set<RequestId>>,
         puts: &Puts,
     ) -> Vec<RequestId> {
-        let both = self.open.remove(&request).zip(found);
-        both.map(|(before, found)| puts.uncovered(&before, found, key)).unwrap_or_default()
+        let Some((before, found)) = self.open.remove(&request).zip(found) else {
+            return Vec::new();
+        };
+        puts.list(&puts.uncovered(&before, found, key), key).collect()
     }
 
     pub(crate) fn add(&mut self, scope: &Scope, put: RequestId, puts: &Puts) {

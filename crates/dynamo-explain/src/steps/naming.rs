@@ -1,6 +1,7 @@
 //! What a sentence calls the versions of a key.
 
 use dynamo_analysis::letters::{Letters, is_own_label};
+use dynamo_core::collections::{Map, map};
 use dynamo_core::{Key, RequestId, Sibling, Value, Versions};
 use dynamo_sim::trace::{Access, Started};
 use dynamo_sim::{View, english};
@@ -46,9 +47,10 @@ impl<'a> Naming<'a> {
     /// The versions that these puts wrote.
     pub fn name(self, key: &Key, puts: &[RequestId]) -> String {
         let minted = self.view.minted.get(key).map_or(&[][..], |puts| puts);
+        let numbers = numbers(minted, puts);
         let version = |put: &RequestId| Version {
             put: *put,
-            number: minted.iter().rposition(|other| other == put),
+            number: numbers.get(put).copied().flatten(),
             value: self.view.requests.get(put).and_then(|put| value(&put.started)),
         };
         let versions: Vec<Version<'_>> = puts.iter().map(version).collect();
@@ -66,6 +68,23 @@ impl<'a> Naming<'a> {
             None => format!("put {put}"),
         }
     }
+}
+
+/// The positions of some puts among all of a key, in one pass, because there can be hundreds of
+/// siblings. It starts with the newest, which are named most often.
+fn numbers(minted: &[RequestId], puts: &[RequestId]) -> Map<RequestId, Option<usize>> {
+    let mut numbers = map(puts.iter().map(|put| (*put, None)));
+    let mut left = numbers.len();
+    for (index, put) in minted.iter().enumerate().rev() {
+        if left == 0 {
+            break;
+        }
+        if let Some(number @ None) = numbers.get_mut(put) {
+            *number = Some(index);
+            left -= 1;
+        }
+    }
+    numbers
 }
 
 /// What the name of a version is made of.

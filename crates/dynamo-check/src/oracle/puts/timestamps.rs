@@ -65,19 +65,22 @@ impl Puts {
         let mut of = of_key.timestamps.take().unwrap_or_default();
         let all = Shared::make_mut(&mut of);
         // A later overwrite does not undo a loss.
-        for put in self.missing_from(live, key) {
-            all.forfeited.insert(self.puts.get(&put).map_or(0, |it| it.index));
-        }
+        all.forfeited.extend(&self.missing_set(live, key));
         let mut lower = own.outranks.map(Shared::unwrap_or_clone).unwrap_or_default();
         let acknowledged = self.acknowledged(new.put);
+        let mut is_deleted = false;
         for (old, index) in all.stamps.iter().filter(|(it, _)| it.put != new.put) {
             let is_tie = old.dot.counter == new.dot.counter && old.at == new.at;
             // A crash or a pause can delay the record of a put that was stored first.
             let was_first = old.dot.counter >= new.dot.counter && old.is_exact && new.is_exact;
             if is_tie || was_first {
                 // Either of two simultaneous puts may win.
-                let other = self.puts.get_mut(&old.put).and_then(|it| it.outranks.as_mut());
-                other.into_iter().for_each(|it| Shared::make_mut(it).insert(own.index));
+                if let Some(other) = self.puts.get_mut(&old.put)
+                    && let Some(outranks) = &mut other.outranks
+                {
+                    Shared::make_mut(outranks).insert(own.index);
+                    is_deleted |= other.is_delete;
+                }
             } else if old.dot.counter >= new.dot.counter && (old.is_skewed || new.is_skewed) {
                 let (ahead, behind) = (old.dot.actor.node(), new.dot.actor.node());
                 let is_ahead = old.is_skewed && old.dot.counter >= new.at.as_micros();
@@ -121,6 +124,12 @@ impl Puts {
         }
         all.stamps.push((new, own.index));
         if let (Some(put), Some(of_key)) = (self.puts.get_mut(&new.put), self.keys.get_mut(key)) {
+            if is_deleted {
+                of_key.deleted.insert(own.index);
+            }
+            if own.is_delete {
+                of_key.deleted.extend(&lower);
+            }
             put.outranks = Some(Shared::new(lower));
             of_key.timestamps = Some(of);
         }
