@@ -4,6 +4,7 @@ pub(crate) mod address;
 pub(crate) mod animation;
 pub(crate) mod api;
 pub(crate) mod article;
+mod blob_writer;
 pub(crate) mod clock;
 pub(crate) mod embed_code;
 pub(crate) mod files;

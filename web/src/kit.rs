@@ -10,6 +10,7 @@ pub(crate) mod pane;
 pub(crate) mod prelude;
 pub(crate) mod scheduler;
 pub(crate) mod shapes;
+pub(crate) mod slices;
 pub(crate) mod tabs;
 pub(crate) mod tag;
 pub(crate) mod text;

@@ -9,6 +9,7 @@ use dynamo_explain::review::{Review, write_report};
 use dynamo_lab::measure::Measure;
 use dynamo_lab::rejection::Rejection;
 use dynamo_lab::result::CellResult;
+use dynamo_sim::sliced::at_once;
 use dynamo_sim::trace::idle::idle;
 use dynamo_sim::transcript::{DotNames, each_row, row};
 use dynamo_sim::{Finding, Moment, Run, Status, TraceEvent};
@@ -23,7 +24,10 @@ pub fn run(arguments: &RunArguments) -> Outcome<Verdict> {
         print_json(&run, &review)?;
     } else {
         print(&fmt::from_fn(|text| {
-            write_report(&run, &review.findings, review.timeouts.as_deref(), text)
+            let timeouts = review.timeouts.as_deref();
+            at_once(async |slicer| {
+                write_report(&run, &review.findings, timeouts, text, slicer).await
+            })
         }))?;
     }
     // Within a long transcript, they are easy to miss.

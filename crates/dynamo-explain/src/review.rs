@@ -6,11 +6,13 @@ use std::fmt::Write;
 
 use dynamo_check::Checks;
 use dynamo_check::audit::Discard;
-use dynamo_check::results::{Results, checked};
+use dynamo_check::results::Results;
 use dynamo_check::summary::{Summary, Tally};
 use dynamo_core::Node;
 use dynamo_sim::script::settings::Settings;
 use dynamo_sim::script::stopped_clocks;
+use dynamo_sim::sliced::{Slicer, at_once};
+use dynamo_sim::trace::Record;
 use dynamo_sim::trace::timeouts::RoundTrips;
 use dynamo_sim::transcript::write_transcript;
 use dynamo_sim::{Finding, Run, Script};
@@ -54,8 +56,10 @@ impl Review {
             seen = run.trace().len();
         }
         let Results { findings, timeouts } = Results::confirmed(&checks, &run);
-        let mut warnings =
-            trips.all_warnings(run.script(), run.trace(), horizon).sentences(timeouts.as_deref());
+        let measured = at_once(async |slicer| {
+            trips.all_warnings(run.script(), run.trace(), horizon, slicer).await
+        });
+        let mut warnings = measured.sentences(timeouts.as_deref());
         warnings.extend(hint_window::warning(&run));
         warnings.extend(stopped_clocks(run.script()));
         let review = Review {
@@ -72,20 +76,34 @@ impl Review {
 /// The transcript of a run up to its horizon, what all checks find there, and what clients
 /// experienced.
 pub fn report(run: &Run) -> String {
-    let Results { findings, timeouts } = Results::confirmed(&checked(run), run);
     let mut text = String::new();
-    let _ = write_report(run, &findings, timeouts.as_deref(), &mut text);
+    let _ = at_once(async |slicer| check_and_write_report(run, &mut text, slicer).await);
     text
 }
 
 /// Writes it row by row.
-pub fn write_report(
+pub async fn check_and_write_report(
+    run: &Run,
+    text: &mut dyn Write,
+    slicer: &Slicer,
+) -> std::fmt::Result {
+    let mut checks = Checks::all::<Node>(run.script());
+    let mut see = |id, record: &Record| checks.see(id, record);
+    run.trace().show_in_slices(run.script().horizon(), slicer, "Checking the run", &mut see).await;
+    let Results { findings, timeouts } = Results::confirmed(&checks, run);
+    write_report(run, &findings, timeouts.as_deref(), text, slicer).await
+}
+
+/// The same for a run that has been checked.
+pub async fn write_report(
     run: &Run,
     findings: &[Finding],
     timeouts: Option<&str>,
     text: &mut dyn Write,
+    slicer: &Slicer,
 ) -> std::fmt::Result {
-    write_transcript(run.script(), run.trace(), run.script().horizon(), timeouts, text)?;
+    let horizon = run.script().horizon();
+    write_transcript(run.script(), run.trace(), horizon, timeouts, text, slicer).await?;
     if let Some(truncation) = run.truncation() {
         writeln!(text, "{truncation}")?;
     }
@@ -95,7 +113,9 @@ pub fn write_report(
     if let Some(warning) = hint_window::warning(run) {
         writeln!(text, "{warning}")?;
     }
-    let tally = Tally::of(run);
+    let mut tally = Tally::new(run);
+    let mut see = |id, record: &Record| tally.see(id, record);
+    run.trace().show_in_slices(horizon, slicer, "Counting the results", &mut see).await;
     for discard in discards(&tally) {
         writeln!(text, "{discard}")?;
     }

@@ -1,8 +1,12 @@
-//! Every export ends at the playhead, or later.
+//! Every export ends at the playhead, or later, and is made in slices.
+
+use std::cell::Cell;
+use std::fmt::{self, Write};
 
 use dynamo_session::session::{Playback, Session};
 use dynamo_session::shown::export;
 use dynamo_session::shown::health::Report;
+use dynamo_sim::sliced::{Task, at_once};
 use dynamo_sim::{Moment, Run, Time};
 
 use super::driver::{clicked, opened, script, waited};
@@ -15,17 +19,54 @@ fn paused(script: &str, seconds: u64) -> Session {
 
 /// The times of the first and the last scene, in a file that holds so many.
 fn span(session: &Session, most_scenes: usize) -> [Time; 2] {
-    export::animation(session, |scenes| {
+    let record = async |scenes: &mut export::Scenes| {
         let times = Vec::from_iter(scenes.take(most_scenes).map(|scene| scene.playhead().time));
         [times[0], times[times.len() - 1]]
-    })
+    };
+    at_once(async |_| export::animation(session, record).await)
+}
+
+fn exported_run(session: &Session) -> Run {
+    at_once(async |slicer| export::run(session, slicer).await)
+}
+
+/// Counts the lines that are written to it.
+struct Lines<'a>(&'a Cell<usize>);
+
+impl Write for Lines<'_> {
+    fn write_str(&mut self, text: &str) -> fmt::Result {
+        self.0.set(self.0.get() + text.matches('\n').count());
+        Ok(())
+    }
+}
+
+#[test]
+fn no_step_writes_more_than_a_few_lines_of_a_transcript_or_a_log() {
+    let run = exported_run(&paused(TRAFFIC, 40));
+    let lines = Cell::new(0);
+    let transcript = Task::new(async |slicer| {
+        dynamo_explain::review::check_and_write_report(&run, &mut Lines(&lines), slicer).await
+    });
+    let log = Task::new(async |slicer| {
+        let until = run.script().horizon();
+        dynamo_sim::shiviz::write_log(run.trace(), until, &mut Lines(&lines), slicer).await
+    });
+    for mut task in [transcript, log] {
+        let mut written = Vec::new();
+        while task.step().is_pending() {
+            written.push(lines.take());
+        }
+        written.push(lines.take());
+        assert!(written.iter().sum::<usize>() > 500, "{written:?}");
+        assert!(written.iter().all(|lines| *lines <= 100), "{written:?}");
+    }
 }
 
 #[test]
 fn a_transcript_reaches_the_playhead_and_its_script_gives_it_again() {
     let session = paused(TRAFFIC, 40);
     let before = script(&session);
-    let transcript = dynamo_explain::review::report(&export::run(&session));
+    let transcript = dynamo_explain::review::report(&exported_run(&session));
     assert!(transcript.contains("\nuntil 40s\n"));
     assert!(transcript.lines().any(|row| row.starts_with(" 39") && row.contains("c1")));
     assert_eq!(
@@ -38,7 +79,7 @@ fn a_transcript_reaches_the_playhead_and_its_script_gives_it_again() {
 #[test]
 fn a_transcript_before_the_end_of_the_script_is_that_of_the_script() {
     let session = paused(TRAFFIC, 1);
-    assert_eq!(export::run(&session).script().to_string(), script(&session));
+    assert_eq!(exported_run(&session).script().to_string(), script(&session));
 }
 
 #[test]

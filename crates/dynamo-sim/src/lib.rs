@@ -55,6 +55,7 @@
 // | `view` | Cluster state at a given simulation time |
 // | `history` | Seeking, branching, saving and sharing runs |
 // | `explain` | Causal explanations of events |
+// | `sliced` | Long work that can pause, such as an export |
 // | `swarm` | Random scripts generated from a seed |
 //
 // The remaining modules hold small types that these share.
@@ -85,6 +86,8 @@ pub mod reach;
 pub mod script;
 #[doc(hidden)]
 pub mod shiviz;
+#[doc(hidden)]
+pub mod sliced;
 pub mod swarm;
 pub mod trace;
 pub mod transcript;

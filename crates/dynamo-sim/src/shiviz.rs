@@ -4,12 +4,15 @@
 //! ShiViz reads from the first line of a file how to parse it, and from the second what separates
 //! several executions: nothing, as there is one.
 
+use std::fmt::{self, Write};
+
 use dynamo_core::Endpoint;
 use dynamo_core::collections::Map;
 
+use crate::sliced::Slicer;
 use crate::time::Time;
 use crate::trace::{EventId, Record, Trace, TraceEvent};
-use crate::transcript::rows;
+use crate::transcript::Rows;
 
 /// What an event looks like, as ShiViz wants to be told.
 const PARSER: &str = r"(?<host>\S*) (?<clock>{.*})\n(?<event>.*)";
@@ -17,36 +20,68 @@ const PARSER: &str = r"(?<host>\S*) (?<clock>{.*})\n(?<event>.*)";
 /// For each host, how many of its events came before, the event itself included.
 type Clock = Map<Endpoint, u32>;
 
-/// The log up to a time.
-pub fn shiviz(trace: &Trace, until: Time) -> String {
-    let mut told_rows = rows(trace, until).into_iter().peekable();
-    let mut hosts: Map<Endpoint, Clock> = Map::new();
-    let mut sent: Map<EventId, Clock> = Map::new();
-    let mut text = format!("{PARSER}\n\n");
-    for (id, record) in trace.iter().take_while(|(_, record)| record.moment.time <= until) {
-        if let TraceEvent::MessageCopied { original, .. } = &record.event
-            && let Some(clock) = sent.get(original).cloned()
-        {
-            sent.insert(id, clock);
+/// Writes the log up to a time.
+pub async fn write_log(
+    trace: &Trace,
+    until: Time,
+    text: &mut dyn Write,
+    slicer: &Slicer,
+) -> fmt::Result {
+    writeln!(text, "{PARSER}\n")?;
+    let mut rows = Rows::of(trace, slicer).await;
+    let mut clocks = Clocks::default();
+    let mut write = |trace: &Trace, id, record: &Record| {
+        let row = rows.see(trace, id, record).map(|row| row.what);
+        clocks.follow_message(id, &record.event);
+        let Some((host, what)) = told(trace, record, row) else { return Ok(()) };
+        write!(text, "{host} {{")?;
+        for (index, (other, count)) in clocks.tick(host, id, &record.event).iter().enumerate() {
+            let comma = if index > 0 { "," } else { "" };
+            write!(text, "{comma}\"{other}\":{count}")?;
         }
-        let row = told_rows.next_if(|row| row.id == id).map(|row| row.what);
-        let Some((host, what)) = told(trace, record, row) else { continue };
-        let clock = hosts.entry(host).or_default();
-        if let TraceEvent::MessageArrived { sent: message } = &record.event {
-            for (other, count) in sent.get(message).iter().flat_map(|clock| clock.iter()) {
+        writeln!(text, "}}\n{} {what}", record.moment.time)
+    };
+    trace.scan_in_slices(until, slicer, "Writing the log", &mut write).await
+}
+
+#[derive(Default)]
+struct Clocks {
+    hosts: Map<Endpoint, Clock>,
+    /// For each message in flight, the clock of its send.
+    in_flight: Map<EventId, Clock>,
+}
+
+impl Clocks {
+    /// Takes what the network does to a message, which is no event of a host.
+    fn follow_message(&mut self, id: EventId, event: &TraceEvent) {
+        match event {
+            TraceEvent::MessageCopied { original, .. } => {
+                if let Some(clock) = self.in_flight.get(original).cloned() {
+                    self.in_flight.insert(id, clock);
+                }
+            }
+            TraceEvent::MessageLost { sent, .. } => _ = self.in_flight.remove(sent),
+            _ => {}
+        }
+    }
+
+    /// The clock of the next event of a host.
+    fn tick(&mut self, host: Endpoint, id: EventId, event: &TraceEvent) -> &Clock {
+        let clock = self.hosts.entry(host).or_default();
+        if let TraceEvent::MessageArrived { sent } = event
+            && let Some(of_send) = self.in_flight.remove(sent)
+        {
+            for (other, count) in of_send.iter() {
                 let known = clock.entry(*other).or_default();
                 *known = (*known).max(*count);
             }
         }
         *clock.entry(host).or_default() += 1;
-        if matches!(record.event, TraceEvent::MessageSent { .. }) {
-            sent.insert(id, clock.clone());
+        if matches!(event, TraceEvent::MessageSent { .. }) {
+            self.in_flight.insert(id, clock.clone());
         }
-        let clock: Vec<String> =
-            clock.iter().map(|(host, count)| format!("\"{host}\":{count}")).collect();
-        text.push_str(&format!("{host} {{{}}}\n{} {what}\n", clock.join(","), record.moment.time));
+        clock
     }
-    text
 }
 
 /// The host and the text of an event. Sends and arrivals always have a text, because clocks need
@@ -79,6 +114,7 @@ fn told(trace: &Trace, record: &Record, row: Option<String>) -> Option<(Endpoint
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::sliced::at_once;
     use crate::{Run, Script};
     use std::collections::BTreeMap;
 
@@ -88,7 +124,9 @@ mod tests {
                       at 0s c1.1 put k \"a\nb\"\nat 1s crash n2\nat 2s c2.1 get k\nuntil 9s\n";
         let script: Script = script.replace("a\nb", "a\\nb").parse().unwrap();
         let run = Run::new(script);
-        let log = shiviz(run.trace(), Time(9_000_000));
+        let mut log = String::new();
+        at_once(async |slicer| write_log(run.trace(), Time(9_000_000), &mut log, slicer).await)
+            .unwrap();
         let (parser, events) = log.split_once("\n\n").unwrap();
         assert_eq!(parser, PARSER);
         let lines: Vec<&str> = events.lines().collect();

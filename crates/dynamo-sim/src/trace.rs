@@ -9,6 +9,7 @@ pub mod landmarks;
 #[doc(hidden)]
 pub mod loads;
 mod local_quorums;
+mod passes;
 mod segment;
 #[doc(hidden)]
 pub mod tally;

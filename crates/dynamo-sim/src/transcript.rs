@@ -12,10 +12,11 @@ mod unfinished;
 use std::fmt::{self, Write};
 
 use crate::script::{Quoted, Script};
+use crate::sliced::{Slicer, at_once};
 use crate::time::{Moment, Time, millis};
-use crate::trace::idle::idle;
+use crate::trace::idle::idle_in_slices;
 use crate::trace::timeouts::Warnings;
-use crate::trace::{EventId, Trace};
+use crate::trace::{EventId, Record, Trace};
 use arrivals::Arrival;
 pub use dot_names::DotNames;
 use events::RowWriter;
@@ -53,23 +54,32 @@ impl fmt::Display for Row {
 /// The whole transcript of a run up to a time.
 pub fn transcript(script: &Script, trace: &Trace, until: Time) -> String {
     let mut text = String::new();
-    let _ = write_transcript(script, trace, until, None, &mut text);
+    let _ = at_once(async |slicer| {
+        write_transcript(script, trace, until, None, &mut text, slicer).await
+    });
     text
 }
 
 /// Writes it row by row. With many large siblings, the text is far larger than the trace.
 #[doc(hidden)]
-pub fn write_transcript(
+pub async fn write_transcript(
     script: &Script,
     trace: &Trace,
     until: Time,
     confirmed_timeouts: Option<&str>,
     text: &mut dyn Write,
+    slicer: &Slicer,
 ) -> fmt::Result {
     writeln!(text, "{script}{RULE}")?;
-    each_row(trace, until).try_for_each(|row| writeln!(text, "{row}"))?;
-    let warnings = Warnings::of(script, trace, until).sentences(confirmed_timeouts);
-    for sentence in idle(script, trace, until).into_iter().chain(warnings) {
+    let mut rows = Rows::of(trace, slicer).await;
+    let mut write = |trace: &Trace, id, record: &Record| match rows.see(trace, id, record) {
+        Some(row) => writeln!(text, "{row}"),
+        None => Ok(()),
+    };
+    trace.scan_in_slices(until, slicer, "Writing the transcript", &mut write).await?;
+    let warnings = Warnings::in_slices(script, trace, until, slicer).await;
+    let idle = idle_in_slices(script, trace, until, slicer).await;
+    for sentence in idle.into_iter().chain(warnings.sentences(confirmed_timeouts)) {
         writeln!(text, "{sentence}")?;
     }
     Ok(())
@@ -83,16 +93,34 @@ pub fn rows(trace: &Trace, until: Time) -> Vec<Row> {
 /// The same, one at a time.
 #[doc(hidden)]
 pub fn each_row(trace: &Trace, until: Time) -> impl Iterator<Item = Row> {
-    let (mut filter, mut names) = (RowFilter::default(), DotNames::default());
-    let arrivals = Arrival::all(trace);
-    // Released transcripts escape combining marks, which the log of the page shows as typed.
-    let quote = |value: &str| format!("{value:?}");
-    trace.scan(until, move |trace, id, record| {
-        names.see(trace, record);
-        filter
-            .has(trace, record)
-            .then(|| written(&RowWriter { trace, names: &names, arrivals: &arrivals, quote }, id))?
-    })
+    let mut rows = at_once(async |slicer| Rows::of(trace, slicer).await);
+    trace.scan(until, move |trace, id, record| rows.see(trace, id, record))
+}
+
+/// Makes the rows of a trace from one record after the other.
+pub(crate) struct Rows {
+    filter: RowFilter,
+    names: DotNames,
+    arrivals: Vec<Arrival>,
+}
+
+impl Rows {
+    /// Before the first record.
+    pub(crate) async fn of(trace: &Trace, slicer: &Slicer) -> Self {
+        let arrivals = Arrival::all(trace, slicer).await;
+        Rows { filter: RowFilter::default(), names: DotNames::default(), arrivals }
+    }
+
+    /// The row of the next record, if it has one.
+    pub(crate) fn see(&mut self, trace: &Trace, id: EventId, record: &Record) -> Option<Row> {
+        self.names.see(trace, record);
+        if !self.filter.has(trace, record) {
+            return None;
+        }
+        // Released transcripts escape combining marks, which the log of the page shows as typed.
+        let quote = |value: &str| format!("{value:?}");
+        written(&RowWriter { trace, names: &self.names, arrivals: &self.arrivals, quote }, id)
+    }
 }
 
 /// The row of one record. The names must cover the trace up to the record; later dots change no name.

@@ -52,6 +52,27 @@ journey("a transcript and a log of traffic reach the playhead", async ({ page })
   assert.match(await page.evaluate(() => dynamo.transcript()), /^ 39\d{3}\./m);
 });
 
+journey("a long export shows its progress, and can be stopped", async ({ page }) => {
+  await page.evaluate(() => dynamo.open("setup textbook\nworkload clients=1 rate=2 length=unlimited"));
+  await seek(page, 40_000_000);
+  await page.getByRole("button", { name: "Share" }).click();
+  // With this clock every step uses up its slice, however fast the machine is.
+  await page.evaluate(() => {
+    let now = Date.now();
+    Date.now = () => (now += 50);
+  });
+  const saved = [];
+  page.on("download", (file) => saved.push(file.suggestedFilename()));
+  const dialog = page.getByRole("dialog", { name: "Share" });
+  await dialog.getByRole("button", { name: "Transcript" }).click();
+  await dialog.getByRole("progressbar").waitFor();
+  await dialog.getByRole("button", { name: "Stop" }).press("Enter");
+  await dialog.getByRole("progressbar").waitFor({ state: "detached" });
+  const log = await exported(page, "Log for ShiViz");
+  assert.match(log.bytes.toString(), /^39\.\d+s /m);
+  assert.deepEqual(saved, [log.name]);
+});
+
 journey("a run is an animation that plays in an image, and stands still for reduced motion", async ({ page, context }) => {
   await page.getByRole("button", { name: "Share" }).click();
   const { name, bytes } = await exported(page, "Animation (SVG)");

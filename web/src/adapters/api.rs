@@ -8,6 +8,7 @@ use dynamo_session::session::{Branching, Clock, Jump, Navigate};
 use dynamo_session::shown::export;
 use dynamo_session::tour::examples;
 use dynamo_sim::history::{Place, Saved};
+use dynamo_sim::sliced::at_once;
 use dynamo_sim::{Moment, ParseError, Run, Script, Time, transcript};
 use js_sys::{Array, BigInt, Error, Map, Number, Object, Reflect};
 use serde::Serialize;
@@ -156,18 +157,18 @@ impl Dynamo {
 
     /// The script and its recorded events, up to its horizon or the playhead, whichever is later.
     pub fn transcript(&self) -> String {
-        let run = export::run(&self.page.session());
+        let run = at_once(async |slicer| export::run(&self.page.session(), slicer).await);
         transcript::transcript(run.script(), run.trace(), run.script().horizon())
     }
 
     /// The ring at the current moment as an SVG file.
     pub fn picture(&self) -> String {
-        pictures::picture(&self.page.session(), None)
+        at_once(async |slicer| pictures::picture(&self.page.session(), None, slicer).await)
     }
 
     /// The open run or built-in lesson at the moment that it is about, as an SVG file.
     pub fn poster(&self) -> String {
-        pictures::poster(&self.page.session(), self.diagrams)
+        at_once(async |slicer| pictures::poster(&self.page.session(), self.diagrams, slicer).await)
     }
 
     /// The run from the current moment as an animated SVG file. With a size, it has no captions and

@@ -1,9 +1,11 @@
 //! What is made of a run for elsewhere: a picture of the stage at the playhead, the transcript, a log
 //! for ShiViz.
 
+use std::fmt::Write;
 use std::rc::Rc;
 
 use dynamo_analysis::pick::Pick;
+use dynamo_explain::review::check_and_write_report;
 use dynamo_lessons::Tab;
 use dynamo_scene::layout::WIDTH;
 use dynamo_scene::svg;
@@ -12,11 +14,13 @@ use dynamo_session::session::{Action, Session};
 use dynamo_session::shown::health::{Report, counts};
 use dynamo_session::shown::ring_data::{Magnifier, RingData};
 use dynamo_session::shown::{cover, export};
-use dynamo_sim::shiviz::shiviz;
+use dynamo_sim::shiviz;
+use dynamo_sim::sliced::Slicer;
 use wasm_bindgen::prelude::*;
 use web_sys::{Blob, CanvasRenderingContext2d, HtmlCanvasElement, HtmlImageElement};
 
 use crate::adapters::animation::Draw;
+use crate::adapters::blob_writer::BlobWriter;
 use crate::adapters::standalone::written_out;
 use crate::adapters::{animation, files};
 use crate::platform::frame::text_option;
@@ -67,30 +71,38 @@ pub(crate) struct Figure {
 }
 
 /// Makes it and hands it to the browser as a file.
-pub(crate) fn take_along(
+pub(crate) async fn take_along(
     session: &Session,
     what: Export,
     view: Option<&Figure>,
     diagrams: Diagrams,
     dispatch: &Dispatch,
+    slicer: &Slicer,
 ) {
     let diagram = view.map(|it| &it.picture);
-    let (ending, text) = match what {
-        Export::Png => return png(session.clone(), diagram, dispatch.clone()),
-        Export::Svg => ("svg", picture(session, diagram)),
-        Export::Poster => ("poster.svg", poster(session, diagrams)),
+    let mut text = BlobWriter::default();
+    let (ending, written) = match what {
+        Export::Png => {
+            let svg = picture(session, diagram, slicer).await;
+            return png(&svg, svg::height_above(diagram), session.clone(), dispatch.clone());
+        }
+        Export::Svg => ("svg", text.write_str(&picture(session, diagram, slicer).await)),
+        Export::Poster => ("poster.svg", text.write_str(&poster(session, diagrams, slicer).await)),
         Export::Animation => {
-            ("animated.svg", animation::with_view(session, None, view.map(|it| &*it.draw)))
+            let film = animation::with_view(session, None, view.map(|it| &*it.draw), slicer).await;
+            ("animated.svg", text.write_str(&film))
         }
         Export::Transcript => {
-            ("transcript.txt", dynamo_explain::review::report(&export::run(session)))
+            let run = export::run(session, slicer).await;
+            ("transcript.txt", check_and_write_report(&run, &mut text, slicer).await)
         }
         Export::ShiViz => {
-            let run = export::run(session);
-            ("log", shiviz(run.trace(), run.script().horizon().min(run.known_until())))
+            let run = export::run(session, slicer).await;
+            let until = run.script().horizon().min(run.known_until());
+            ("log", shiviz::write_log(run.trace(), until, &mut text, slicer).await)
         }
     };
-    dispatch.dispatch(match files::text(&text) {
+    dispatch.dispatch(match written.and_then(|()| text.finish()) {
         Ok(content) => files::export(session, ending, &content),
         Err(_) => Action::Fail(NOT_SAVED.to_string()),
     });
@@ -98,39 +110,48 @@ pub(crate) fn take_along(
 
 /// The stage at this moment as a file of its own, with the message diagram below if that is open.
 /// It has the colours that the page wears.
-pub(crate) fn picture(session: &Session, diagram: Option<&Picture>) -> String {
+pub(crate) async fn picture(
+    session: &Session,
+    diagram: Option<&Picture>,
+    slicer: &Slicer,
+) -> String {
     let mut sight = RingData::of(session, session.playhead());
     sight.magnifier = Magnifier::of(session, stage_room::get());
     sight.pick = sight.pick.take().or_else(|| sight.overlapped().map(Pick::Request));
-    file(&sight, diagram)
+    file(&sight, diagram, slicer).await
 }
 
-fn file(sight: &RingData, diagram: Option<&Picture>) -> String {
+async fn file(sight: &RingData, diagram: Option<&Picture>, slicer: &Slicer) -> String {
     let items = sight.exported();
-    let run = sight.run.get();
-    let title = run.script().title().unwrap_or_default();
-    let drawn = svg::document_above(&items, diagram, title, "");
-    written_out(&drawn).unwrap_or(drawn)
+    let title = sight.run.get().script().title().unwrap_or_default().to_string();
+    let drawn = svg::document_above(&items, diagram, &title, "");
+    written_out(&drawn, slicer).await.unwrap_or(drawn)
 }
 
 /// Draws a view in a size, if it is a diagram.
 pub(crate) type Diagrams = fn(Tab, &RingData, (f64, f64)) -> Option<Picture>;
 
 /// The picture that stands for the open run or built-in lesson where its embed has not started.
-pub(crate) fn poster(session: &Session, diagrams: Diagrams) -> String {
+pub(crate) async fn poster(session: &Session, diagrams: Diagrams, slicer: &Slicer) -> String {
     let lesson = session.document.study().and_then(|study| study.name.as_deref());
     if let Some(sight) = lesson.and_then(|name| cover::of_lesson(name, cover::PRINTED_RECORDS)) {
-        return file(&sight, None);
+        return file(&sight, None, slicer).await;
     }
     let has_time = is_embedded() && text_option("t").is_some();
-    let session = if has_time { session.clone() } else { cover::of_session(session) };
+    let session =
+        if has_time { session.clone() } else { cover::of_session_in_slices(session, slicer).await };
     let sight = RingData::of(&session, session.playhead());
     let diagram = session.selection.view.and_then(|view| diagrams(view, &sight, (WIDTH, 360.0)));
-    let both_runs = if session.selection.why.is_none() { pair(&session) } else { None };
-    both_runs.unwrap_or_else(|| file(&sight, diagram.as_ref()))
+    if session.selection.why.is_none()
+        && let Some(both_runs) = pair(&session)
+        && let Some(styled) = written_out(&both_runs, slicer).await
+    {
+        return styled;
+    }
+    file(&sight, diagram.as_ref(), slicer).await
 }
 
-/// A run beside its variant as one file, each under its name and its counts.
+/// A run beside its variant as one picture, each under its name and its counts.
 fn pair(session: &Session) -> Option<String> {
     const HEAD: f64 = 60.0;
     let (document, now) = (&session.document, session.playhead());
@@ -150,21 +171,20 @@ fn pair(session: &Session) -> Option<String> {
         );
     }
     let (width, height) = (2.0 * WIDTH, HEAD + svg::height_above(None));
-    written_out(&format!(
+    Some(format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"stage standalone\" width=\"{width}\" height=\"{height}\" \
          viewBox=\"0 0 {width} {height}\"><rect class=\"paper\" width=\"100%\" height=\"100%\"/>{sides}</svg>"
     ))
 }
 
 /// The stage in dots: the browser draws the file and hands the dots back.
-fn png(session: Session, diagram: Option<&Picture>, dispatch: Dispatch) {
+fn png(svg: &str, height: f64, session: Session, dispatch: Dispatch) {
     let failed = {
         let dispatch = dispatch.clone();
         move || dispatch.dispatch(Action::Fail(NOT_DRAWN.to_string()))
     };
     let Ok(image) = HtmlImageElement::new() else { return failed() };
-    let source = js_sys::encode_uri_component(&picture(&session, diagram));
-    let height = svg::height_above(diagram);
+    let source = js_sys::encode_uri_component(svg);
     let drawn = {
         let (image, failed) = (image.clone(), failed.clone());
         Closure::once_into_js(move || {

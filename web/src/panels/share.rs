@@ -7,6 +7,7 @@ mod exports;
 mod link;
 mod local;
 mod omissions;
+mod pictures;
 mod practice;
 mod remembered;
 mod subject;
@@ -30,6 +31,7 @@ use crate::platform::release::use_site;
 use crate::state::store::{Dispatch, use_dispatch};
 use builder::Builder;
 use link::use_link;
+use pictures::Pictures;
 pub(crate) use practice::SharePractice;
 use subject::Subject;
 
@@ -108,6 +110,7 @@ pub(crate) fn Share(props: &ShareProps) -> Html {
     let on_share = note_sharing(session, link.fragment.is_ok(), &dispatch);
     let graded = subject.graded_lesson().filter(|_| link.fragment.is_ok());
     let is_run = session.document.study().is_none() && session.chapter().is_none();
+    let has_logs = !subject.is_lesson() && subject.obstacle.is_none();
     html! {
         <Dialog id="share" title="Share" on_close={props.on_close.clone()}>
         { teaching::slide_copy(session, props.on_share_document.clone()) }
@@ -118,7 +121,7 @@ pub(crate) fn Share(props: &ShareProps) -> Html {
             if let Some(study) = graded { { teaching::results(&hand_in::code(study)) } }
             { exports::lesson(&subject, &dispatch) }
             { exports::file(&subject, &dispatch) }
-            { exports::pictures(props, &subject, link.fragment.as_deref().ok(), &dispatch) }
+            <Pictures share={props.clone()} {has_logs} fragment={link.fragment.clone().ok()} />
             <Builder embedding={subject.embedding.clone()} site={site.address.clone()} copied={copied.clone()} {is_run} />
             { manual::link("embedding.html#supported-hosts", "Manual: embedding in books, slides and learning platforms") }
         </div>

@@ -11,7 +11,6 @@ mod graded;
 pub(crate) mod loopholes;
 mod options;
 mod question;
-mod slices;
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -32,6 +31,7 @@ use crate::kit::hooks::{find, focus_first, reveal, use_window_event};
 use crate::kit::icons::Icon;
 use crate::kit::pager::use_pager;
 use crate::kit::prelude::*;
+use crate::kit::slices::use_slices;
 use crate::kit::tag;
 use crate::state::store::{Dispatch, use_dispatch};
 use crate::state::surface::Surface;
@@ -39,7 +39,6 @@ use change::Change;
 use fields::Fields;
 use graded::GradedQuestions;
 use question::QuestionForm;
-use slices::use_slices;
 
 /// Automatic captions are listed for this many steps, because each needs the state at its time.
 const MOST_CAPTIONS: usize = 60;

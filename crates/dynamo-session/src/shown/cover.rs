@@ -7,8 +7,10 @@ use dynamo_core::collections::Set;
 use dynamo_explain::steps::StepSubject;
 use dynamo_lessons::{Act, Lesson, Tab};
 use dynamo_sim::script::Trigger;
+use dynamo_sim::sliced::{Slicer, at_once};
 use dynamo_sim::{Moment, Run, Script, Time, View};
 
+use super::export::SIMULATED;
 use super::ring_data::RingData;
 use crate::course::study::{Reader, Study};
 use crate::document::file::default_mode;
@@ -67,6 +69,11 @@ fn is_merkle(session: &Session) -> bool {
 
 /// The open run at the moment that it is about.
 pub fn of_session(session: &Session) -> Session {
+    at_once(async |slicer| of_session_in_slices(session, slicer).await)
+}
+
+/// The same, with pauses.
+pub async fn of_session_in_slices(session: &Session, slicer: &Slicer) -> Session {
     let run = session.pictured_run();
     let differs =
         run.index().steps.all().iter().position(|step| step.subject == StepSubject::TreesDiffer);
@@ -74,7 +81,8 @@ pub fn of_session(session: &Session) -> Session {
         Some(step) => Action::Playback(Playback::GoTo(step)),
         None => {
             let script = run.get().script().clone();
-            Action::Playback(Playback::Seek(of_script(script, PRINTED_RECORDS).view.moment))
+            let moment = best_moment(&mut Run::begin(script), PRINTED_RECORDS, slicer).await;
+            Action::Playback(Playback::Seek(moment))
         }
     })
 }
@@ -112,22 +120,30 @@ fn interest(view: &View, key: Option<&Key>) -> usize {
     2 * versions.min(3) + features.into_iter().filter(|it| *it).count()
 }
 
-/// The most interesting of the states before each command and at the end.
+/// A script at its best moment.
 fn of_script(script: Script, most_records: usize) -> RingData {
-    let (key, end, mode) = (first_key(&script), script.horizon(), default_mode(&script, false));
+    let selection = Selection::of(default_mode(&script, false), first_key(&script));
+    let mut run = Run::begin(script);
+    let moment = at_once(async |slicer| best_moment(&mut run, most_records, slicer).await);
+    RingData::at(&SharedRun::new(run), moment, &selection)
+}
+
+/// Plays a new run, and finds the most interesting of the states before each command and at the end.
+async fn best_moment(run: &mut Run, most_records: usize, slicer: &Slicer) -> Moment {
+    let script = run.script();
+    let (key, end, mode) = (first_key(script), script.horizon(), default_mode(script, false));
     let commands = script.lines.iter().filter_map(|line| match line.trigger {
         Trigger::At(moment) => moment.time.as_micros().checked_sub(1).map(Time),
         Trigger::When(_) => None,
     });
     let times: Set<_> = commands.chain([end]).collect();
-    let mut run = Run::begin(script);
     let mut cursor = run.cursor();
     let mut best = (0, Moment::default());
     for time in times {
-        if !run.approach(time, most_records.saturating_sub(run.trace().len())) {
+        if !play_to(run, time, most_records, slicer).await {
             break;
         }
-        cursor.seek(&run, Moment::end_of(time));
+        cursor.seek(run, Moment::end_of(time));
         let interest = interest(cursor.view(), key.as_ref());
         // In All keys, a membership change is at its best when its keys have moved.
         let has_moved = mode == Mode::Keys && cursor.view().age > 0;
@@ -138,5 +154,19 @@ fn of_script(script: Script, most_records: usize) -> RingData {
             break;
         }
     }
-    RingData::at(&SharedRun::new(run), best.1, &Selection::of(mode, key))
+    best.1
+}
+
+/// Whether a run reaches a time before it has so many records.
+async fn play_to(run: &mut Run, time: Time, most_records: usize, slicer: &Slicer) -> bool {
+    loop {
+        slicer.pause("Looking for the best moment", run.trace().len(), most_records).await;
+        let room = most_records.saturating_sub(run.trace().len());
+        if run.approach(time, room.min(SIMULATED)) {
+            return true;
+        }
+        if run.trace().len() >= most_records {
+            return false;
+        }
+    }
 }

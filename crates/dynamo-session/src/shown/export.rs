@@ -1,5 +1,6 @@
 //! How much of a run an export covers: it ends at the playhead, or later.
 
+use dynamo_sim::sliced::Slicer;
 use dynamo_sim::{Moment, Run, Time};
 
 use crate::document::player::Speed;
@@ -11,22 +12,32 @@ const FRAMES: usize = 5;
 /// The seconds between two scenes.
 pub const SCENE: f64 = FRAME * FRAMES as f64 / 1_000.0;
 
+/// The records that are simulated between two pauses.
+pub(super) const SIMULATED: usize = 1_000;
+
 /// The pictured run for a transcript or a log. If the playhead has passed the end of its script, that
 /// ends at the playhead instead, so the exported script gives the exported events again.
-pub fn run(session: &Session) -> Run {
+pub async fn run(session: &Session, slicer: &Slicer) -> Run {
     let mut run = session.pictured_run().get().clone();
+    let end = run.script().horizon().max(session.playhead().time);
+    let millis = |time: Time| (time.as_micros() / 1_000) as usize;
+    while !run.approach(end, SIMULATED) {
+        let reached =
+            run.trace().iter().next_back().map_or(Time::ZERO, |(_, last)| last.moment.time);
+        slicer.pause("Simulating the run", millis(reached), millis(end)).await;
+    }
     run.prolong(session.playhead().time);
     run
 }
 
 /// Records an animation: the rest of the run, or else all of it. `record` takes as many scenes as its
 /// file can hold. If they end before the playhead, it is called again with a later start.
-pub fn animation<T>(session: &Session, mut record: impl FnMut(&mut Scenes) -> T) -> T {
+pub async fn animation<T>(session: &Session, mut record: impl AsyncFnMut(&mut Scenes) -> T) -> T {
     let playhead = session.playhead();
     let mut start = first_start(session);
     loop {
         let mut scenes = Scenes::from(session, start);
-        let film = record(&mut scenes);
+        let film = record(&mut scenes).await;
         let reached = scenes.session.playhead().time;
         if scenes.is_over || reached >= playhead.time {
             return film;

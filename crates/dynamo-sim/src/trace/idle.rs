@@ -7,11 +7,22 @@ use dynamo_core::id::Subject;
 use dynamo_core::message::MessageName;
 
 use crate::script::{Command, Line, MessageRef, Script, Trigger};
+use crate::sliced::{Slicer, at_once};
 use crate::time::Time;
 use crate::trace::{EventId, Record, Trace, TraceEvent};
 
 /// One sentence for each line that did nothing up to a time.
 pub fn idle(script: &Script, trace: &Trace, until: Time) -> Vec<String> {
+    at_once(async |slicer| idle_in_slices(script, trace, until, slicer).await)
+}
+
+/// The same, with pauses.
+pub(crate) async fn idle_in_slices(
+    script: &Script,
+    trace: &Trace,
+    until: Time,
+    slicer: &Slicer,
+) -> Vec<String> {
     let is_certain = |trigger: &Trigger| matches!(trigger, Trigger::At(at) if at.time <= until);
     let is_message = |command: &Command| matches!(command, Command::Message(..));
     let in_doubt = |line: &Line| !is_certain(&line.trigger) || is_message(&line.command);
@@ -25,7 +36,7 @@ pub fn idle(script: &Script, trace: &Trace, until: Time) -> Vec<String> {
             faults.push(MessageLine { index, message, in_flight: Vec::new(), is_found: false });
         }
     }
-    let read = |trace: &Trace, id, record: &Record| {
+    let mut read = |trace: &Trace, id, record: &Record| {
         match &record.event {
             TraceEvent::CommandApplied { line, .. } | TraceEvent::CommandRefused { line, .. } => {
                 given.insert(*line as usize);
@@ -35,9 +46,9 @@ pub fn idle(script: &Script, trace: &Trace, until: Time) -> Vec<String> {
         for line in &mut faults {
             line.read(trace, id, &record.event, given.contains(&line.index));
         }
-        Some(())
+        Ok(())
     };
-    trace.scan(until, read).count();
+    let _ = trace.scan_in_slices(until, slicer, "Looking for unused lines", &mut read).await;
     let idle = script.lines.iter().enumerate().filter_map(|(index, line)| {
         let is_missed = || faults.iter().any(|line| line.index == index && !line.is_found);
         match &line.trigger {

@@ -6,10 +6,11 @@ use std::fmt::Display;
 use dynamo_core::membership::Membership;
 use dynamo_core::{Operation, Ring, Shared, Strictness, Zone};
 
-use super::{Access, Trace, TraceEvent};
+use super::{Access, Record, Trace, TraceEvent};
 use crate::script::settings::Settings;
 use crate::script::{Command, Driven, Setting, Setup};
-use crate::time::{Moment, Time};
+use crate::sliced::Slicer;
+use crate::time::Time;
 
 /// The number of replicas that some key has in a zone.
 type Replicas = (u8, Zone);
@@ -107,7 +108,12 @@ impl Warnings {
 }
 
 /// One sentence for each such problem up to a time, with the command that caused it.
-pub(super) fn warnings(setup: &Setup, trace: &Trace, until: Time) -> Vec<String> {
+pub(super) async fn warnings(
+    setup: &Setup,
+    trace: &Trace,
+    until: Time,
+    slicer: &Slicer,
+) -> Vec<String> {
     if setup.zones.is_empty() {
         return Vec::new();
     }
@@ -120,7 +126,7 @@ pub(super) fn warnings(setup: &Setup, trace: &Trace, until: Time) -> Vec<String>
     // Commands of one instant are judged together, since R, W and the mode are set one by one.
     let mut unchecked: Option<Time> = None;
     found.check_settings(&replicas, &settings, &cause);
-    trace.show(0, trace.count_until(Moment::end_of(until)), |_, record| {
+    let mut see = |_, record: &Record| {
         let now = record.moment.time;
         if unchecked.take_if(|since| *since < now).is_some() {
             found.check_settings(&replicas, &settings, &cause);
@@ -166,7 +172,8 @@ pub(super) fn warnings(setup: &Setup, trace: &Trace, until: Time) -> Vec<String>
             }
             _ => {}
         }
-    });
+    };
+    trace.show_in_slices(until, slicer, "Checking local quorums", &mut see).await;
     found.check_settings(&replicas, &settings, &cause);
     found.sentences
 }

@@ -8,6 +8,7 @@ use dynamo_core::{Duration, Endpoint, RequestId};
 use super::{EventId, Record, Trace, TraceEvent, local_quorums};
 use crate::script::settings::Settings;
 use crate::script::{Script, unused_settings};
+use crate::sliced::{Slicer, at_once};
 use crate::time::{Moment, Time};
 
 /// Round trips of one kind.
@@ -61,8 +62,11 @@ impl Advice {
         let record = trace.get(started)?;
         let TraceEvent::OperationStarted(operation) = &record.event else { return None };
         let until = record.moment.time + settings.client_timeout + LATE_RESPONSES;
-        measure(settings.clone(), trace, started.0 as usize, until, Some(operation.request))
-            .advice()
+        let mut trips =
+            RoundTrips { only: Some(operation.request), ..RoundTrips::new(settings.clone()) };
+        let end = trace.count_until(Moment::end_of(until));
+        trace.show(started.0 as usize, end, |_, record| trips.see(record));
+        trips.advice()
     }
 
     /// The warning, with the `confirmed` timeouts or else the estimate.
@@ -91,8 +95,20 @@ pub struct Warnings {
 impl Warnings {
     /// Those of a run up to a time.
     pub fn of(script: &Script, trace: &Trace, until: Time) -> Self {
-        measure(Settings::of(&script.setup), trace, 0, until, None)
-            .all_warnings(script, trace, until)
+        at_once(async |slicer| Warnings::in_slices(script, trace, until, slicer).await)
+    }
+
+    /// The same, with pauses.
+    pub(crate) async fn in_slices(
+        script: &Script,
+        trace: &Trace,
+        until: Time,
+        slicer: &Slicer,
+    ) -> Self {
+        let mut trips = RoundTrips::new(Settings::of(&script.setup));
+        let mut see = |_, record: &Record| trips.see(record);
+        trace.show_in_slices(until, slicer, "Measuring round trips", &mut see).await;
+        trips.all_warnings(script, trace, until, slicer).await
     }
 
     /// Only those that need no trace.
@@ -116,18 +132,6 @@ const LATE_RESPONSES: Duration = Duration::seconds(5);
 /// Like [`warnings`], for the round trips of the one request that this event started.
 pub fn request_warnings(settings: &Settings, trace: &Trace, started: EventId) -> Vec<String> {
     Vec::from_iter(Advice::of_request(settings, trace, started).map(|advice| advice.sentence(None)))
-}
-
-fn measure(
-    settings: Settings,
-    trace: &Trace,
-    first_record: usize,
-    until: Time,
-    only: Option<RequestId>,
-) -> RoundTrips {
-    let mut trips = RoundTrips { only, ..RoundTrips::new(settings) };
-    trace.show(first_record, trace.count_until(Moment::end_of(until)), |_, it| trips.see(it));
-    trips
 }
 
 /// The round trips of a run so far.
@@ -188,8 +192,14 @@ impl RoundTrips {
     }
 
     /// The same as [`warnings`], once it has seen the trace up to this time.
-    pub fn all_warnings(self, script: &Script, trace: &Trace, until: Time) -> Warnings {
-        let local_quorums = local_quorums::warnings(&script.setup, trace, until);
+    pub async fn all_warnings(
+        self,
+        script: &Script,
+        trace: &Trace,
+        until: Time,
+        slicer: &Slicer,
+    ) -> Warnings {
+        let local_quorums = local_quorums::warnings(&script.setup, trace, until, slicer).await;
         Warnings { timeouts: self.advice(), local_quorums, ..Warnings::of_script(script) }
     }
 

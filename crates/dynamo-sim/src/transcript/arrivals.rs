@@ -1,6 +1,7 @@
 //! When each message arrives or is lost, for its row.
 
 use super::reasons::loss;
+use crate::sliced::Slicer;
 use crate::time::{Time, millis};
 use crate::trace::{EventId, Loss, Record, Trace, TraceEvent};
 
@@ -19,9 +20,9 @@ impl Arrival {
     }
 
     /// Those of all messages, in order. One pass replaces a search through the flight of each.
-    pub(crate) fn all(trace: &Trace) -> Vec<Self> {
+    pub(crate) async fn all(trace: &Trace, slicer: &Slicer) -> Vec<Self> {
         let mut all = Vec::new();
-        trace.show(0, trace.len(), |id, record| match record.event {
+        let mut see = |id, record: &Record| match record.event {
             TraceEvent::MessageSent { due, .. } | TraceEvent::MessageCopied { due, .. } => {
                 all.push(Arrival::new(id, due));
             }
@@ -33,7 +34,8 @@ impl Arrival {
                 }
             }
             _ => {}
-        });
+        };
+        trace.show_in_slices(Time(u64::MAX), slicer, "Following the messages", &mut see).await;
         all
     }
 

@@ -1,13 +1,10 @@
-//! The files that Share saves: a lesson's packages, the document, pictures and logs.
+//! The files that Share saves: a lesson's packages, and the document.
 
-use super::ShareProps;
 use super::subject::{LessonFile, Subject};
+use crate::adapters::files;
 use crate::adapters::package::Package;
-use crate::adapters::pictures::{EXPORTS, Export, take_along};
-use crate::adapters::{address, files};
 use crate::kit::prelude::*;
 use crate::kit::tag;
-use crate::platform::location::Form;
 use crate::state::store::Dispatch;
 use crate::words::SAVE_AS_A_FILE;
 
@@ -76,39 +73,5 @@ pub(crate) fn save_for_others(subject: &Subject, dispatch: &Dispatch) -> Callbac
             Package::Html.download(title, source, dispatch)
         }
         _ => save_document(dispatch),
-    }
-}
-
-/// Pictures and logs of the shown run, and the printout of what the link's `fragment` opens.
-pub(crate) fn pictures(
-    props: &ShareProps,
-    subject: &Subject,
-    fragment: Option<&str>,
-    dispatch: &Dispatch,
-) -> Html {
-    let has_logs = !subject.is_lesson() && subject.obstacle.is_none();
-    // These would show a student how the run goes on.
-    let looks_ahead =
-        |what: &Export| matches!(what, Export::Poster | Export::Transcript | Export::ShiViz);
-    let offered = EXPORTS.iter().filter(|(what, _)| has_logs || !looks_ahead(what));
-    let export = |what: Export| {
-        let dispatch = dispatch.clone();
-        let ShareProps { session, diagram, diagrams, .. } = props.clone();
-        Callback::from(move |_: MouseEvent| {
-            take_along(&session, what, diagram().as_ref(), diagrams, &dispatch)
-        })
-    };
-    html! {
-        <section>
-            { tag::heading(if has_logs { "Images and logs" } else { "Images and handout" }) }
-            if has_logs { { tag::hint("An image of the cluster at the current time, a text \
-                transcript of the run, or an event log with vector clocks for ShiViz.") } }
-            <div class="actions">
-                { for offered.map(|(what, name)| tag::button("button", *name, export(*what))) }
-                if let Some(fragment) = fragment {
-                    <a class="button" href={address::with_fragment(Form::Paper, fragment)} target="_blank" rel="noopener">{ "Print all steps" }</a>
-                }
-            </div>
-        </section>
     }
 }

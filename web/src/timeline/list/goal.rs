@@ -8,9 +8,9 @@ use dynamo_lessons::trials::Trial;
 use dynamo_session::course::outline::Outline;
 use dynamo_session::trace::shared::SharedRun;
 
-use super::slices::use_slices;
 use crate::kit::fields::use_select;
 use crate::kit::prelude::*;
+use crate::kit::slices::use_slices;
 use crate::kit::tag;
 
 /// The checklist begins with this many conditions, besides those that are ticked.

@@ -9,8 +9,8 @@ use dynamo_session::course::task::GradedKind;
 use dynamo_session::shown::exercise::lazy::LazyStudent;
 use dynamo_session::trace::shared::SharedRun;
 
-use super::slices::use_slices;
 use crate::kit::prelude::*;
+use crate::kit::slices::use_slices;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct OfStepProps {

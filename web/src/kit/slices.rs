@@ -1,4 +1,4 @@
-//! Runs simulations between inputs, so that typing never waits for them.
+//! Does long work between inputs, so that typing never waits for it.
 
 use gloo_timers::callback::Timeout;
 
