@@ -115,9 +115,15 @@ fn work_at_once(activity: &Activity) -> u64 {
 }
 
 impl Document {
-    /// Opens a run of a tree. A large one is simulated only in part.
-    pub(super) fn open(tree: BranchTree, place: Place, activity: Activity, opened: u32) -> Self {
-        let run = SharedRun::begin(tree.script(place), Time::ZERO, work_at_once(&activity));
+    /// Opens a run of a tree, to be shown at a time. A large one is simulated only in part.
+    pub(super) fn open(
+        tree: BranchTree,
+        place: Place,
+        time: Time,
+        activity: Activity,
+        opened: u32,
+    ) -> Self {
+        let run = SharedRun::begin(tree.script(place), time, work_at_once(&activity));
         let tree = Rc::new(tree);
         let labelling = Rc::new(Labelling::of(&tree, place, &activity));
         let step_ids = Rc::new(StepIds::new(&tree));

@@ -7,6 +7,7 @@ mod adding;
 mod answers;
 mod attempt;
 mod authoring;
+mod backlog;
 mod branches;
 mod commands;
 mod edit;
@@ -57,10 +58,11 @@ use crate::document::replay::OpenReplay;
 use crate::document::{Document, Edit, Handle};
 use crate::selection::Selection;
 use crate::tour::prediction::Guess;
-use crate::trace::problems;
+use crate::trace::{preparation, problems};
 pub use action::Action;
 use action::Interrupts;
 pub use authoring::Author;
+pub use backlog::{Backlog, Reduced};
 pub use branches::Branching;
 pub use hosting::Hosting;
 pub use input::UserInput;
@@ -181,6 +183,17 @@ pub struct Notice {
     pub unstored: Option<Unstored>,
 }
 
+impl Notice {
+    fn of_progress(number: u32, has_waiting_action: bool, percent: u64) -> Notice {
+        let mut text = String::from("Simulating a large run…");
+        if has_waiting_action {
+            text += " Your action follows.";
+        }
+        let percent = Some(percent);
+        Notice { number, is_error: false, is_brief: false, text, percent, unstored: None }
+    }
+}
+
 impl Session {
     /// The state after an action. If that is refused, a notice says why.
     pub fn reduce(&self, action: impl Into<Action>) -> Session {
@@ -209,6 +222,9 @@ impl Session {
             action = next.redirect_or_close_replay(action);
         }
         let outcome = next.try_attempt(|next| next.apply(action));
+        if preparation::is_interrupted() {
+            return (next, outcome);
+        }
 
         if let Some(action) = retry_after_lecture
             && next.has_left_lecture(self)

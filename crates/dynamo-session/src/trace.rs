@@ -7,6 +7,7 @@ pub mod flags;
 pub mod hold;
 pub mod index;
 pub mod order;
+pub(crate) mod preparation;
 pub mod problems;
 pub(crate) mod rerouted;
 pub mod search;

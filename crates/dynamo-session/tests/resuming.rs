@@ -63,7 +63,7 @@ fn seeded_edits_leave_the_run_of_their_script() {
             let _case = Case(format!("seed {seed}\n{}\nbecomes\n{script}", run.get().script()));
             run = run.revised(script.clone(), Time::ZERO, dice.pick(&[u64::MAX, 500_000]));
             while run.is_partial() {
-                run = run.towards(script.horizon(), 2_000_000);
+                run = run.load_on(2_000_000);
             }
             assert_same_as_from_zero(&run);
             scripts.push(script);

@@ -59,6 +59,15 @@ impl<'a, T> Task<'a, T> {
         self.work.as_mut().poll(&mut Context::from_waker(Waker::noop()))
     }
 
+    /// Does the rest of the work now.
+    pub fn finish(mut self) -> T {
+        loop {
+            if let Poll::Ready(result) = self.step() {
+                return result;
+            }
+        }
+    }
+
     /// How far it was at its last pause.
     pub fn phase(&self) -> Phase {
         self.slicer.0.get()
@@ -67,10 +76,5 @@ impl<'a, T> Task<'a, T> {
 
 /// Does all of the work now.
 pub fn at_once<T>(work: impl AsyncFnOnce(&Slicer) -> T) -> T {
-    let mut task = Task::new(work);
-    loop {
-        if let Poll::Ready(result) = task.step() {
-            return result;
-        }
-    }
+    Task::new(work).finish()
 }

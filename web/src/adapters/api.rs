@@ -1,10 +1,11 @@
 //! `window.dynamo`: what tests in a browser and embedding pages can ask of the page. Wrong
 //! arguments throw an `Error` that says what was expected.
 
+use std::rc::Rc;
 use std::str::FromStr;
 
 use dynamo_session::host;
-use dynamo_session::session::{Branching, Clock, Jump, Navigate};
+use dynamo_session::session::{Branching, Clock, Jump, Navigate, Session};
 use dynamo_session::shown::export;
 use dynamo_session::tour::examples;
 use dynamo_sim::history::{Place, Saved};
@@ -60,27 +61,38 @@ fn whole(number: f64, name: &str, most: f64) -> Result<u64, JsValue> {
     }
 }
 
+impl Dynamo {
+    /// The session after every action so far, at the moment that it was opened at.
+    fn session(&self) -> Rc<Session> {
+        self.page.catch_up();
+        while self.page.session().is_awaiting_moment() {
+            self.page.dispatch(Clock::LoadOn);
+        }
+        self.page.session()
+    }
+}
+
 #[wasm_bindgen]
 impl Dynamo {
     /// Opens a run from its text, with its branches if it has some.
     pub fn open(&self, text: &str) -> Result<(), JsValue> {
         let saved: Saved = parse(text)?;
-        self.page.dispatch(Navigate::Open(Box::new(saved)));
+        self.page.dispatch_now(Navigate::Open(Box::new(saved)));
         // A program expects the whole run when this returns.
-        while self.page.session().is_loading() {
-            self.page.dispatch(Clock::LoadOn);
+        while self.session().is_loading() {
+            self.page.dispatch_now(Clock::LoadOn);
         }
         Ok(())
     }
 
     /// The content of a saved file: the run, its branches and the bookmark.
     pub fn file(&self) -> String {
-        self.page.session().saved().to_string()
+        self.session().saved().to_string()
     }
 
     /// The part of a link to the shown run that follows the `#`.
     pub fn link(&self) -> Result<String, JsValue> {
-        self.page.session().link().fragment().map_err(|long| error(long.to_string()))
+        self.session().link().fragment().map_err(|long| error(long.to_string()))
     }
 
     /// The names of the branches; the run that was opened has none.
@@ -97,7 +109,7 @@ impl Dynamo {
 
     /// Shows the branch of this name; without a name, the run that was opened.
     pub fn switch(&self, name: Option<String>) -> Result<(), JsValue> {
-        let session = self.page.session();
+        let session = self.session();
         let place = match name {
             None => Place::Trunk,
             Some(name) => session.document.tree.named(&name).ok_or_else(|| {
@@ -107,18 +119,18 @@ impl Dynamo {
                 ))
             })?,
         };
-        self.page.dispatch(Branching::Switch(place));
+        self.page.dispatch_now(Branching::Switch(place));
         Ok(())
     }
 
     /// The text of the shown run.
     pub fn text(&self) -> String {
-        self.page.session().pictured_run().get().script().to_string()
+        self.session().pictured_run().get().script().to_string()
     }
 
     /// The current moment: `{ micros, after }`.
     pub fn moment(&self) -> JsValue {
-        let moment = self.page.session().playhead();
+        let moment = self.session().playhead();
         let micros = moment.time.as_micros() as f64;
         object(&[("micros", micros.into()), ("after", moment.after.into())])
     }
@@ -129,13 +141,13 @@ impl Dynamo {
         let time = Time(whole(micros, "micros", most)?);
         let after = whole(after.unwrap_or(0.0), "after", f64::from(u32::MAX))?;
         let after = u32::try_from(after).map_err(|_| error("after: too large"))?;
-        self.page.dispatch(Jump::PauseAt(Moment { time, after }));
+        self.page.dispatch_now(Jump::PauseAt(Moment { time, after }));
         Ok(())
     }
 
     /// The records up to the current moment, as plain values.
     pub fn trace(&self) -> Result<JsValue, JsValue> {
-        let session = self.page.session();
+        let session = self.session();
         let run = session.pictured_run().get();
         let count = run.trace().count_until(session.playhead());
         let serializer = Serializer::new().serialize_large_number_types_as_bigints(true);
@@ -146,7 +158,7 @@ impl Dynamo {
     /// A hash of every record of the run up to its horizon.
     #[wasm_bindgen(js_name = traceHash)]
     pub fn trace_hash(&self) -> String {
-        let script = self.page.session().pictured_run().get().script().clone();
+        let script = self.session().pictured_run().get().script().clone();
         hash(&Run::new(script))
     }
 
@@ -157,24 +169,24 @@ impl Dynamo {
 
     /// The script and its recorded events, up to its horizon or the playhead, whichever is later.
     pub fn transcript(&self) -> String {
-        let run = at_once(async |slicer| export::run(&self.page.session(), slicer).await);
+        let run = at_once(async |slicer| export::run(&self.session(), slicer).await);
         transcript::transcript(run.script(), run.trace(), run.script().horizon())
     }
 
     /// The ring at the current moment as an SVG file.
     pub fn picture(&self) -> String {
-        at_once(async |slicer| pictures::picture(&self.page.session(), None, slicer).await)
+        at_once(async |slicer| pictures::picture(&self.session(), None, slicer).await)
     }
 
     /// The open run or built-in lesson at the moment that it is about, as an SVG file.
     pub fn poster(&self) -> String {
-        at_once(async |slicer| pictures::poster(&self.page.session(), self.diagrams, slicer).await)
+        at_once(async |slicer| pictures::poster(&self.session(), self.diagrams, slicer).await)
     }
 
     /// The run from the current moment as an animated SVG file. With a size, it has no captions and
     /// takes its looks from the page's style sheets.
     pub fn animation(&self, width: Option<f64>, height: Option<f64>) -> String {
-        animation::of(&self.page.session(), width.zip(height))
+        animation::of(&self.session(), width.zip(height))
     }
 
     /// The names of all runs and lessons that an address can open.
@@ -187,7 +199,7 @@ impl Dynamo {
 
     /// Applies a command at the current moment, written as in a script: `crash n3`.
     pub fn act(&self, line: &str) -> Result<(), JsValue> {
-        self.page.replace(host::act_verbatim(&self.page.session(), line).map_err(error)?);
+        self.page.replace(host::act_verbatim(&self.session(), line).map_err(error)?);
         Ok(())
     }
 

@@ -7,6 +7,7 @@ use dynamo_session::files::{MOST_BYTES, opened};
 use dynamo_session::session::{Action, Session};
 use dynamo_session::storage::library::Entry;
 use dynamo_session::storage::workspace::file;
+use dynamo_session::trace::shared::without_waiting;
 use gloo_timers::callback::Timeout;
 use wasm_bindgen::prelude::*;
 use web_sys::{Blob, DragEvent, Event, File, FileReader, HtmlAnchorElement, HtmlInputElement, Url};
@@ -191,7 +192,9 @@ fn read_then_open(file: File, dispatch: Dispatch) -> Result<(), JsValue> {
 fn open(file: &File, text: Option<&str>, dispatch: &Dispatch) {
     dispatch.change(&|workspace, session| {
         let next = match text {
-            Some(text) => opened(workspace, session, text, file.size() as usize),
+            Some(text) => {
+                without_waiting(|| opened(workspace, session, text, file.size() as usize))
+            }
             None => Err("the browser could not read it".into()),
         };
         next.unwrap_or_else(|why| {

@@ -3,8 +3,11 @@
 use std::cell::{RefCell, RefMut};
 use std::rc::Rc;
 
-use dynamo_session::session::{Action, Select, Session};
+use dynamo_session::session::{Action, Backlog, Reduced, Select, Session};
 use dynamo_session::storage::workspace::Workspace;
+use dynamo_session::trace::shared::without_waiting;
+use gloo_timers::callback::Interval;
+use js_sys::Date;
 use wasm_bindgen::prelude::*;
 use yew::functional::UseForceUpdateHandle;
 
@@ -12,14 +15,28 @@ use crate::kit::prelude::*;
 use crate::state::dialogs::{Dialogs, Open};
 use crate::state::surface::Surface;
 
-/// Changes the session and renders the page again. The new session can be read at once: scripts
-/// that call `window.dynamo` rely on that.
+/// How long waiting actions are worked on before the page handles input, in milliseconds.
+const SLICE_MS: f64 = 25.0;
+/// How long they wait before their progress is shown, and again before it is updated.
+const PROGRESS_MS: u32 = 250;
+
+/// Changes the session and renders the page again. On a large run, an action may wait in the backlog.
 #[derive(Clone)]
 pub(crate) struct Dispatch {
     session: Rc<RefCell<Rc<Session>>>,
     workspace: Rc<RefCell<Workspace>>,
+    waiting: Rc<RefCell<Waiting>>,
     dialogs: Rc<RefCell<Dialogs>>,
     page: UseForceUpdateHandle,
+}
+
+/// The backlog, and the timers that work on it.
+#[derive(Default)]
+struct Waiting {
+    backlog: Backlog,
+    /// They run while the backlog has an action: one for its slices, and one that shows its progress.
+    timers: Option<[Interval; 2]>,
+    is_progress_shown: bool,
 }
 
 impl PartialEq for Dispatch {
@@ -29,14 +46,31 @@ impl PartialEq for Dispatch {
 }
 
 impl Dispatch {
-    /// Applies an action to the session.
+    /// Applies an action to the session, now or once its long work is done.
     pub(crate) fn dispatch(&self, action: impl Into<Action>) {
         self.apply(action.into());
     }
 
+    /// The same for a program, which reads the new session at once.
+    pub(crate) fn dispatch_now(&self, action: impl Into<Action>) {
+        self.apply(action.into());
+        self.catch_up();
+    }
+
+    /// Applies all waiting actions, however long that takes.
+    pub(crate) fn catch_up(&self) {
+        while !self.waiting.borrow().backlog.is_empty() {
+            self.work_on_backlog();
+        }
+    }
+
     /// The same for a form, which shows why its action is refused. The session then stays as it is.
+    /// An action that has to wait is refused by a notice instead.
     pub(crate) fn try_dispatch(&self, action: impl Into<Action>) -> Result<(), String> {
-        self.replace(self.session().try_reduce(action)?);
+        if let Some((next, outcome)) = self.submit(action.into()) {
+            outcome?;
+            self.show(next);
+        }
         Ok(())
     }
 
@@ -50,8 +84,61 @@ impl Dispatch {
             }
             other => other,
         };
-        let is_done = self.workspace().intercept(&session, &action);
-        self.replace(if is_done { Session::clone(&session) } else { session.reduce(action) });
+        if self.workspace().intercept(&session, &action) {
+            self.show(Session::clone(&session));
+        } else if let Some((next, _)) = self.submit(action) {
+            self.show(next);
+        }
+    }
+
+    fn submit(&self, action: Action) -> Option<Reduced> {
+        let reduced = self.waiting.borrow_mut().backlog.submit(&self.session(), action);
+        self.follow_backlog();
+        reduced
+    }
+
+    /// Does one slice: an attempt at the first action, or else some of its long work.
+    fn work_on_backlog(&self) {
+        let end = Date::now() + SLICE_MS;
+        let mut waiting = self.waiting.borrow_mut();
+        let mut reduced = waiting.backlog.step(&self.session());
+        while !waiting.backlog.is_attempt_next() && Date::now() < end {
+            reduced = waiting.backlog.step(&self.session());
+        }
+        drop(waiting);
+        self.follow_backlog();
+        if let Some((next, _)) = reduced {
+            self.show(next);
+        }
+    }
+
+    /// Starts the timers when an action begins to wait, and ends them with the last one.
+    fn follow_backlog(&self) {
+        let mut waiting = self.waiting.borrow_mut();
+        if waiting.backlog.is_empty() {
+            if waiting.timers.take().is_some() {
+                waiting.is_progress_shown = false;
+                drop(waiting);
+                self.page.force_update();
+            }
+        } else if waiting.timers.is_none() {
+            let (worker, page) = (self.clone(), self.clone());
+            let show_progress = move || {
+                page.waiting.borrow_mut().is_progress_shown = true;
+                page.page.force_update();
+            };
+            let slices = Interval::new(0, move || worker.work_on_backlog());
+            waiting.timers = Some([slices, Interval::new(PROGRESS_MS, show_progress)]);
+        }
+    }
+
+    /// The session as it is shown: with the progress of an action that has waited for a while.
+    fn shown_session(&self) -> Rc<Session> {
+        let waiting = self.waiting.borrow();
+        match waiting.is_progress_shown {
+            true => Rc::new(waiting.backlog.with_progress(&self.session())),
+            false => self.session(),
+        }
     }
 
     /// The stored documents. Drop the borrow before dispatching.
@@ -72,6 +159,15 @@ impl Dispatch {
 
     /// Replaces the session, and stores what has changed.
     pub(crate) fn replace(&self, next: Session) {
+        // The waiting actions were meant for the document that is being left.
+        if next.handle() != self.session().handle() {
+            self.waiting.borrow_mut().backlog = Backlog::default();
+            self.follow_backlog();
+        }
+        self.show(next);
+    }
+
+    fn show(&self, next: Session) {
         let next = self.workspace().commit(next);
         *self.session.borrow_mut() = Rc::new(next);
         self.page.force_update();
@@ -111,15 +207,16 @@ impl Dispatch {
 pub(crate) fn use_session(first: fn() -> (Session, Workspace)) -> (Rc<Session>, Dispatch) {
     let page = use_force_update();
     let dispatch = use_memo((), |()| {
-        let (session, workspace) = first();
+        let (session, workspace) = without_waiting(first);
         Dispatch {
             session: Rc::new(Rc::new(session).into()),
             workspace: Rc::new(workspace.into()),
+            waiting: Rc::default(),
             dialogs: Rc::default(),
             page,
         }
     });
-    (dispatch.session(), Dispatch::clone(&dispatch))
+    (dispatch.shown_session(), Dispatch::clone(&dispatch))
 }
 
 /// The `Dispatch` of the page, for every component.

@@ -14,6 +14,7 @@ use super::{Contents, Document, branching, work_at_once};
 use crate::commands::what_if::WhatIf;
 use crate::document::activity::Activity;
 use crate::selection::look::Look;
+use crate::trace::preparation;
 use crate::trace::problems::{refusals, refused};
 use crate::words;
 
@@ -132,6 +133,9 @@ impl Document {
             }
             Edit::Swap => next.swap(),
             Edit::Part => next.0.comparison = None,
+        }
+        if preparation::is_interrupted() {
+            return Err(String::new());
         }
         // Commands in the tour or in a lesson are part of taking it.
         let is_guided = next.is_lesson() || next.activity.chapter().is_some() && !is_annotation;

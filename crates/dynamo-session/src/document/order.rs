@@ -5,7 +5,6 @@ use dynamo_sim::{Command, Moment, Time};
 
 use super::Document;
 use super::activity::Activity;
-use super::postponing::Postponing;
 use crate::trace::order::{self, Turn, boundaries, next_millisecond, start, turns};
 use crate::trace::problems::newly_refused;
 use crate::trace::shared::SharedRun;
@@ -50,36 +49,21 @@ impl Document {
         let mut all = turns(&run);
         all.retain(|turn| turn.at != next);
         all.insert(all.partition_point(|turn| turn.at < next), Turn::patient(next));
-        let mut postponing = Postponing::of(self);
-        postponing.move_behind(&mut all, next, free.time + span);
-        postponing.apply_to(self)?;
+        self.move_behind(&mut all, next, free.time + span)?;
         Ok((free, all))
     }
 
     /// Delays each step after a moment until those before it have their results.
     pub(crate) fn reflow(&mut self, turns: Vec<Turn>, after: Moment) -> Result<(), String> {
-        let mut postponing = Postponing::of(self);
-        postponing.reflow(turns, after);
-        postponing.apply_to(self)
+        self.postpone_turns(Vec::new(), turns, after)
     }
 
     /// Lets each command of a replay wait for what it waited for in the `old` run.
     pub(super) fn keep_turns(&mut self, old: &SharedRun) -> Result<(), String> {
         let boundaries = boundaries(old);
-        let mut turns: Vec<Turn> = boundaries.iter().copied().map(Turn::patient).collect();
-        let mut postponing = Postponing::of(self);
+        let turns = boundaries.iter().copied().map(Turn::patient).collect();
         // A client that did not wait for the rest has still waited for its own response.
-        for request in order::follow_ups(old, &boundaries) {
-            let Some(at) = postponing.moment_of(request) else { continue };
-            let run = postponing.run_around(at);
-            let before = run.get().view_at(Moment::at(Time(at.time.0.saturating_sub(1))));
-            let response = stops::response(run, &before, request.client);
-            if response > at {
-                postponing.move_behind(&mut turns, at, response.time);
-            }
-        }
-        postponing.reflow(turns, Moment::default());
-        postponing.apply_to(self)
+        self.postpone_turns(order::follow_ups(old, &boundaries), turns, Moment::default())
     }
 
     /// In the user's own run, the later line that a new command has done the work of, such as the

@@ -14,6 +14,7 @@ mod without;
 use dynamo_core::{Key, RequestId};
 use dynamo_explain::phrases::Names;
 use dynamo_explain::steps::{RunStep, lines};
+use dynamo_sim::sliced::Slicer;
 use dynamo_sim::{Moment, Time, View, reach};
 use itertools::Itertools;
 
@@ -21,6 +22,7 @@ use super::rearrange::Rearranged;
 use super::{Document, Edit};
 use crate::commands::what_if::WhatIf;
 use crate::trace::order;
+use crate::trace::preparation::prepared;
 use crate::trace::problems::refusals;
 use crate::trace::shared::SharedRun;
 pub(crate) use difference::{Difference, ReplayVerdict, latency};
@@ -45,7 +47,7 @@ pub struct Replayed {
 }
 
 /// A step that the user has asked for, in both runs.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub struct Turn {
     /// Its name on the time bar.
     pub label: String,
@@ -88,7 +90,10 @@ impl Document {
         let loses_text =
             self.has_own_text() && lines.any(|(line, is_out)| *is_out && !line.comments.is_empty());
         let mut runs = [self.run.clone(), result.document.run.clone()];
-        let turns = turns(&runs, &is_left_out);
+        let both = runs.clone();
+        let pair = async move |slicer: &Slicer| turns(&both, &is_left_out, slicer).await;
+        let replayed = runs[1].get().script().clone();
+        let turns = prepared("pair", replayed, pair).unwrap_or_default();
         for (side, run) in runs.iter_mut().enumerate() {
             let end = turns.iter().map(|turn| turn.ends[side].time).max();
             *run = run.clone().known_to(end.unwrap_or(Time::ZERO));
@@ -98,7 +103,7 @@ impl Document {
     }
 }
 
-fn turns(runs: &[SharedRun; 2], is_left_out: &[bool]) -> Vec<Turn> {
+async fn turns(runs: &[SharedRun; 2], is_left_out: &[bool], slicer: &Slicer) -> Vec<Turn> {
     let own_lines =
         |run: &SharedRun, step: &RunStep| Vec::from_iter(lines(run.get().trace(), step));
     let [own, replay] = runs;
@@ -118,6 +123,7 @@ fn turns(runs: &[SharedRun; 2], is_left_out: &[bool]) -> Vec<Turn> {
     let refused = runs.each_ref().map(refusals);
     let mut turns: Vec<Turn> = Vec::new();
     for step in given.sorted_by_key(|step| step.commands[0]) {
+        slicer.pause("Comparing the runs", turns.len(), is_left_out.len()).await;
         let mut kept = own_lines(own, step);
         kept.retain(|line| !is_left_out[*line]);
         let twins: Vec<usize> = kept.iter().filter_map(|line| replayed_lines[*line]).collect();

@@ -17,8 +17,8 @@ use dynamo_sim::{Moment, TraceEvent, View};
 
 use crate::merge::dropped;
 use crate::selection::Selection;
-use crate::trace::asked;
 use crate::trace::shared::SharedRun;
+use crate::trace::{asked, preparation};
 
 /// What an explanation is about.
 #[derive(Clone, Debug, PartialEq)]
@@ -184,7 +184,7 @@ pub fn open(run: &SharedRun, selection: &Selection) -> Option<Rc<Why>> {
         Some(why) => Rc::new(Why { asked: asked.clone(), ..Why::clone(&why) }),
         None => Rc::new(Why::of(run, selection.focus.as_ref(), asked)?),
     };
-    LAST.set(Some(why.clone()));
+    LAST.set((!preparation::is_interrupted()).then(|| why.clone()));
     Some(why)
 }
 

@@ -7,7 +7,7 @@ use dynamo_sim::history::{Bookmark, Saved};
 use super::{Jump, Pending, Session};
 use crate::document::activity::Activity;
 use crate::document::history::Snapshot;
-use crate::document::player::Player;
+use crate::document::player::{Player, Position};
 use crate::document::{Document, Handle};
 use crate::selection::Selection;
 use crate::trace::order::Way;
@@ -106,7 +106,8 @@ impl Session {
     pub(super) fn snapshot(&self) -> Snapshot {
         Snapshot {
             document: self.document.shelve(),
-            position: self.player.position(),
+            // While a run loads, its playhead waits at the start.
+            position: self.awaited().map_or_else(|| self.player.position(), Position::from),
             selection: self.selection.clone(),
             own: self.trail.own,
             action: None,

@@ -12,7 +12,7 @@ use crate::document::Document;
 use crate::trace::shared::SharedRun;
 
 /// The work between two chances to handle input.
-const SLICE: u64 = 20_000 * EVENT_WORK;
+const SLICE: u64 = 8_000 * EVENT_WORK;
 
 /// The run that is being simulated, if there is one. A copy is cheap.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -82,19 +82,8 @@ impl Loading {
     /// The notice that shows the progress.
     fn notice(&self, document: &Document) -> Option<Notice> {
         let job = self.0.as_ref()?;
-        let mut text = String::from("Simulating a large run…");
-        if self.has_waiting_commands() {
-            text += " Your action follows.";
-        }
-        let percent = Some(document.partial_run().map_or(100, SharedRun::percent));
-        Some(Notice {
-            number: job.notice,
-            is_error: false,
-            is_brief: false,
-            text,
-            percent,
-            unstored: None,
-        })
+        let percent = document.partial_run().map_or(100, SharedRun::percent);
+        Some(Notice::of_progress(job.notice, self.has_waiting_commands(), percent))
     }
 }
 
@@ -102,6 +91,11 @@ impl Session {
     /// Whether [`super::Clock::LoadOn`] has work to do.
     pub fn is_loading(&self) -> bool {
         self.pending.loading.0.is_some()
+    }
+
+    /// Whether the playhead waits for a moment that has yet to be simulated.
+    pub fn is_awaiting_moment(&self) -> bool {
+        self.awaited().is_some()
     }
 
     /// Whether an action waits for the end of that work.
@@ -164,7 +158,7 @@ impl Session {
         }
         let was_partial = self.document.run.is_partial();
         if let Some(run) = self.document.partial_run() {
-            self.extend(run.clone().towards(run.horizon(), SLICE));
+            self.extend(run.clone().load_on(SLICE));
         }
         let due =
             self.pending.loading.take_due(&self.parts.document.run, self.parts.player.playhead());

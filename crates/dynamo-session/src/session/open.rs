@@ -8,7 +8,7 @@ use dynamo_lab::data_centres::DataCentres;
 use dynamo_sim::history::link::Link;
 use dynamo_sim::history::recorded::Recorded;
 use dynamo_sim::history::{Bookmark, Saved};
-use dynamo_sim::{Moment, Script, Setup};
+use dynamo_sim::{Moment, Script, Setup, Time};
 
 use super::presentation::Presentation;
 use super::{Action, Jump, Parts, Pending, Session, Stored, User};
@@ -80,7 +80,7 @@ impl Session {
     pub fn new(setup: Setup) -> Self {
         let Saved { tree, shown, .. } = fresh(setup);
         let selection = Selection::opening(tree.trunk(), Bookmark::default(), None);
-        let document = Document::open(tree, shown, Activity::Own, 0);
+        let document = Document::open(tree, shown, Time::ZERO, Activity::Own, 0);
         let parts = Parts {
             reminders: Reminders::default(),
             presentation: Presentation::default(),
@@ -242,7 +242,13 @@ impl Session {
         selection.keep_panels(&self.selection);
         self.parts.selection = Rc::new(selection);
         self.set_document(
-            Document::open(tree, shown, activity, self.user.opened),
+            Document::open(
+                tree,
+                shown,
+                moment.unwrap_or_default().time,
+                activity,
+                self.user.opened,
+            ),
             Player::default(),
         );
         self.note_own();

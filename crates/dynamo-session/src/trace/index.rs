@@ -73,6 +73,8 @@ pub struct RunIndex {
     pub known_until: Time,
     /// Whether the run has reached the maximum size of a run.
     pub full: bool,
+    /// The work of the run up to there.
+    pub(crate) work: u64,
 }
 
 /// A row of the log.
@@ -120,9 +122,8 @@ impl RunIndex {
     }
 
     /// Plays a run on to a time, and reads its records before they are packed.
-    /// It stops early after this much work.
-    pub fn follow(&mut self, run: &mut Run, time: Time, work: u64) {
-        let total = run.work().saturating_add(work);
+    /// It stops early once [`Run::work`] has reached a total.
+    pub fn follow(&mut self, run: &mut Run, time: Time, total: u64) {
         while !run.approach_within(time, PART, total) && run.work() < total {
             self.read_on(run);
         }
@@ -132,18 +133,18 @@ impl RunIndex {
     /// Reads the records that were added since the last call.
     pub(crate) fn read_on(&mut self, run: &mut Run) {
         if self.read == 0 {
-            self.resume(run, 0);
+            self.resume(run);
         }
         self.read_until(run, run.trace().len());
         self.known_until = run.known_until();
         self.full = run.is_full();
+        self.work = run.work();
     }
 
-    /// Continues with a run that begins with the records read so far, up to this many records.
-    pub fn resume(&mut self, run: &mut Run, records: usize) {
+    /// Continues with a run that begins with the records read so far.
+    pub(crate) fn resume(&mut self, run: &Run) {
         let requests = run.script().lines.iter().filter_map(|line| line.command.request());
         self.own = requests.sorted_unstable().collect();
-        self.read_until(run, records);
     }
 
     /// How many records it has read.
@@ -151,7 +152,8 @@ impl RunIndex {
         self.read
     }
 
-    fn read_until(&mut self, run: &mut Run, records: usize) {
+    /// Reads on up to this many records.
+    pub(crate) fn read_until(&mut self, run: &mut Run, records: usize) {
         while self.read < records {
             let names = Names::of_setup(&run.script().setup);
             self.read_part(run.trace(), names, PART.min(records - self.read));

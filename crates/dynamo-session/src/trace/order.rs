@@ -4,14 +4,19 @@ use dynamo_core::{Duration, Key, RequestId};
 use dynamo_explain::steps::{RunStep, StepKind, lines};
 use dynamo_sim::script::settings::Settings;
 use dynamo_sim::script::{Line, OperationCommand, Trigger};
-use dynamo_sim::trace::EventId;
+use dynamo_sim::sliced::Slicer;
+use dynamo_sim::trace::{EVENT_WORK, EventId};
 use dynamo_sim::{Command, Moment, Script, Time, TraceEvent};
 
+use crate::trace::preparation::{prepared, spend};
 use crate::trace::shared::SharedRun;
 use crate::trace::stops::{self, Awaited, LONGEST, Stop};
 
 /// What a request causes, such as a read repair, is usually over this long after it.
 const AFTERMATH: Duration = Duration::seconds(2);
+
+/// About the work of finding the result of one step, apart from simulating.
+const RESULT_WORK: u64 = 100 * EVENT_WORK;
 
 /// A direction in time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -40,6 +45,7 @@ fn result(run: &SharedRun, from: Moment, until: Moment) -> Moment {
             last = record.moment;
         }
     }
+    spend(RESULT_WORK);
     if awaited.is_empty() { last } else { Stop::result(&mut run.clone(), last, awaited).end }
 }
 
@@ -95,17 +101,23 @@ pub(crate) fn open_request(run: &SharedRun, now: Moment) -> Option<&RunStep> {
 
 /// The start of the run, and of each step that waits for the results of those before it.
 pub(crate) fn boundaries(run: &SharedRun) -> Vec<Moment> {
-    let (index, mut all) = (run.index(), vec![Moment::default()]);
-    for start in index.steps.all().iter().filter_map(|it| start(run, it)) {
-        let last = all[all.len() - 1];
-        if last.time < start.time
-            && index.loads.at(Moment::at(Time(start.time.0 - 1))).is_none()
-            && result(run, last, start) <= start
-        {
-            all.push(start);
+    let (script, run) = (run.get().script().clone(), run.clone());
+    let find = async move |slicer: &Slicer| {
+        let (index, mut all) = (run.index(), vec![Moment::default()]);
+        for (done, step) in index.steps.all().iter().enumerate() {
+            let last = all[all.len() - 1];
+            if let Some(start) = start(&run, step)
+                && last.time < start.time
+                && index.loads.at(Moment::at(Time(start.time.0 - 1))).is_none()
+                && result(&run, last, start) <= start
+            {
+                all.push(start);
+            }
+            slicer.pause("Ordering the steps", done, index.steps.all().len()).await;
         }
-    }
-    all
+        all
+    };
+    prepared("boundaries", script, find).unwrap_or_default()
 }
 
 /// The start of a step that an edit must keep behind the steps before it.

@@ -1,5 +1,6 @@
 //! A run that all components share, with its index.
 
+mod playing;
 mod readings;
 mod revising;
 
@@ -18,18 +19,14 @@ use dynamo_explain::steps::obstacles::one_sided;
 use dynamo_explain::steps::{Caption, Ending, Repair, StepKind};
 use dynamo_sim::history::admission::Admission;
 use dynamo_sim::script::{MAX_TIME, Workload};
-use dynamo_sim::trace::{EVENT_WORK, EventId, Refused};
+use dynamo_sim::trace::{EventId, Refused};
 use dynamo_sim::view::Labels;
-use dynamo_sim::world::{MAX_RECORDS, MAX_WORK};
 use dynamo_sim::{Command, Moment, Run, Script, Time, View};
 
 use crate::trace::index::{LogRow, RunIndex};
+pub(crate) use playing::AT_ONCE;
+pub use playing::without_waiting;
 use readings::Readings;
-
-/// How far ahead a run with live traffic is simulated. More at once would stall playback.
-const LIVE_SLICE: Duration = Duration::seconds(1);
-/// The work that an action does at once. The rest of a larger run is simulated in slices.
-pub(crate) const AT_ONCE: u64 = 200_000 * EVENT_WORK;
 
 /// For whom All keys and Gossip are drawn.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -46,6 +43,10 @@ pub struct Viewer {
 pub struct SharedRun {
     run: Rc<RefCell<Run>>,
     index: Rc<RunIndex>,
+    /// The index of the handle that is furthest ahead. No record is read twice.
+    newest_index: Rc<RefCell<Rc<RunIndex>>>,
+    /// The time up to which it is loaded, if that is after its horizon.
+    goal: Time,
     health: Rc<RefCell<Health>>,
     /// Where the keys were when that was last asked.
     placement: Rc<RefCell<Placement>>,
@@ -70,9 +71,12 @@ impl SharedRun {
 
     fn of(run: Run, index: RunIndex) -> Self {
         let health = Rc::new(RefCell::new(Health::new(&run.script().setup)));
+        let index = Rc::new(index);
         SharedRun {
             run: Rc::new(RefCell::new(run)),
-            index: Rc::new(index),
+            newest_index: Rc::new(RefCell::new(index.clone())),
+            index,
+            goal: Time::ZERO,
             health,
             placement: Rc::default(),
             admission: Rc::default(),
@@ -97,48 +101,9 @@ impl SharedRun {
     /// A copy that shares nothing. It is cheaper than a replay.
     pub(crate) fn copy(&self) -> Self {
         let copy = SharedRun::of(self.get().clone(), RunIndex::clone(&self.index));
+        copy.newest_index.replace(self.newest_index.borrow().clone());
         copy.health.replace(self.health.borrow().clone());
-        copy
-    }
-
-    /// Plays a script up to its horizon.
-    pub fn play(script: Script) -> Self {
-        SharedRun::begin(script, Time::ZERO, u64::MAX)
-    }
-
-    /// Plays a script up to its horizon, and on to a time if that is later. It stays partial if
-    /// reaching the horizon takes more than this much work.
-    pub(crate) fn begin(script: Script, time: Time, work: u64) -> Self {
-        SharedRun::new(Run::begin(script)).played(time, work)
-    }
-
-    fn played(self, time: Time, work: u64) -> Self {
-        let horizon = self.horizon();
-        let run = self.towards(horizon, work);
-        if run.is_partial() { run } else { run.towards(time, u64::MAX) }
-    }
-
-    /// Whether it has yet to be played up to its horizon.
-    pub(crate) fn is_partial(&self) -> bool {
-        self.known_until() < self.horizon().min(self.limit())
-    }
-
-    /// Whether a moment is in the part of such a run that has yet to be simulated.
-    pub(crate) fn is_unloaded(&self, moment: Moment) -> bool {
-        self.is_partial() && moment.time > self.known_until()
-    }
-
-    /// How near it is to its horizon or to a limit, whichever is nearer.
-    pub fn percent(&self) -> u64 {
-        let time = 100 * self.known_until().as_micros() / self.horizon().as_micros().max(1);
-        let records = 100 * self.index().records() as u64 / u64::from(MAX_RECORDS);
-        time.max(records).max(100 * self.get().work() / MAX_WORK)
-    }
-
-    /// Plays on towards a time, by about this much work at most.
-    pub(crate) fn towards(mut self, time: Time, work: u64) -> Self {
-        Rc::make_mut(&mut self.index).follow(&mut self.run.borrow_mut(), time, work);
-        self
+        SharedRun { goal: self.goal, ..copy }
     }
 
     /// The run itself. Drop the borrow soon: playing on needs the run alone.
@@ -338,41 +303,6 @@ impl SharedRun {
     /// The latest time up to which the run can be played.
     pub fn limit(&self) -> Time {
         if self.index.full { self.known_until() } else { MAX_TIME }
-    }
-
-    /// Plays on until `time` is known, and some seconds further, so that the index is not copied at
-    /// every frame. In longer runs that is more.
-    pub fn known_to(self, time: Time) -> Self {
-        let known = self.known_until();
-        let Ok(mut run) = self.run.try_borrow_mut() else { return self };
-        run.tidy();
-        if time <= known || self.index.full || known >= MAX_TIME {
-            drop(run);
-            return self;
-        }
-        let slice = match self.index.loads.is_live(Moment::at(known)) {
-            true => LIVE_SLICE,
-            false => Duration::micros((known.as_micros() / 4).max(2_000_000)),
-        };
-        self.readings.borrow_mut().save_if_due(&self.index, &self.health.borrow());
-        let target = (time + slice).min(MAX_TIME);
-        let mut index = RunIndex::clone(&self.index);
-        index.follow(&mut run, time.min(MAX_TIME), u64::MAX);
-        index.follow(&mut run, target, AT_ONCE);
-        drop(run);
-        SharedRun { index: Rc::new(index), ..self }
-    }
-
-    /// Under live traffic, simulates and audits what [`SharedRun::known_to`] will need next. Called
-    /// at every frame, it spreads work that would otherwise stall one frame in each second.
-    pub(crate) fn work_ahead(&self, time: Time) {
-        if self.index.loads.is_live(Moment::at(time))
-            && let Ok(mut run) = self.run.try_borrow_mut()
-        {
-            run.extend_to((time + LIVE_SLICE).min(MAX_TIME));
-            drop(run);
-            self.health();
-        }
     }
 
     /// Whether both are handles of the same run.

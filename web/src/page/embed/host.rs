@@ -61,36 +61,36 @@ fn set(
     });
     follow("step", "a whole number", &|_| {
         let index = number(asked, "step")?.saturating_sub(1);
-        dispatch.dispatch(Action::Read(Reader::Turns(index)));
+        dispatch.dispatch_now(Action::Read(Reader::Turns(index)));
         Some(())
     });
     follow("t", "a time such as \"2s\", or \"end\" outside a lesson", &|time| {
         if time.as_string()?.eq_ignore_ascii_case("end") {
-            return options::end(&dispatch.session()).map(|seek| dispatch.dispatch(seek));
+            return options::end(&dispatch.session()).map(|seek| dispatch.dispatch_now(seek));
         }
         // As in the address.
         let script = dispatch.session().document.run.get().script().clone();
         let link = Link::of(script, &format!("t={}", time.as_string()?)).ok()?;
-        link.bookmark.map(|bookmark| dispatch.dispatch(Playback::Seek(bookmark.moment)))
+        link.bookmark.map(|bookmark| dispatch.dispatch_now(Playback::Seek(bookmark.moment)))
     });
     follow("mode", "a name such as \"keys\"", &|name| {
         let name = name.as_string()?;
         // The Merkle view ends with `mode=merkle`, but outlasts a mode if `view` has chosen it.
         match Topic::named(&name).map(|topic| (mode.replace(Some(topic)), topic)) {
-            Some((Some(Topic::Merkle), topic)) => dispatch.dispatch(Select::Topic(topic)),
-            _ => dispatch.dispatch(options::mode(&name)),
+            Some((Some(Topic::Merkle), topic)) => dispatch.dispatch_now(Select::Topic(topic)),
+            _ => dispatch.dispatch_now(options::mode(&name)),
         }
         Some(())
     });
     follow("view", "a name such as \"replicas\"", &|name| {
-        name.as_string().map(|name| dispatch.dispatch(options::view(&name)))
+        name.as_string().map(|name| dispatch.dispatch_now(options::view(&name)))
     });
     follow("play", "true or false", &|play| play.as_bool().map(|play| set_playing(dispatch, play)));
 }
 
 fn set_playing(dispatch: &Dispatch, play: bool) {
     if play != dispatch.session().player.is_playing() {
-        dispatch.dispatch(Playback::Toggle);
+        dispatch.dispatch_now(Playback::Toggle);
     }
 }
 

@@ -136,7 +136,7 @@ impl Remote {
         if self.is_moving() {
             self.is_interrupted.set(true);
             self.queue.borrow_mut().pause();
-            self.dispatch.dispatch(Playback::Pause);
+            self.dispatch.dispatch_now(Playback::Pause);
             self.embed.force_update();
         }
     }
@@ -232,7 +232,7 @@ impl Remote {
         if !session.player.is_playing() {
             self.is_acting.set(false);
         } else if !is_visible && self.is_acting.take() {
-            self.dispatch.dispatch(Jump::ToResult);
+            self.dispatch.dispatch_now(Jump::ToResult);
         }
         loop {
             let session = self.dispatch.session();

@@ -4,12 +4,19 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use dynamo_check::audit::health::Health;
-use dynamo_sim::trace::{EVENT_WORK, EventId};
+use dynamo_sim::sliced::Slicer;
+use dynamo_sim::trace::EVENT_WORK;
 use dynamo_sim::{Command, Moment, Run, Script, Time};
 
 use super::readings::{Reading, Readings};
 use super::{AT_ONCE, SharedRun};
 use crate::trace::index::RunIndex;
+use crate::trace::preparation::{prepared, spend};
+
+/// The records that are read between two pauses.
+const STEP: usize = 2_000;
+/// About the work of copying a checkpoint and a reading, and of playing on from there.
+const COPYING: u64 = 500 * EVENT_WORK;
 
 impl SharedRun {
     /// The same run with one more command.
@@ -24,30 +31,18 @@ impl SharedRun {
 
     /// Like [`SharedRun::begin`], but takes over what this run has in common with the script's.
     pub(crate) fn revised(&self, script: Script, time: Time, work: u64) -> Self {
-        // What lies beyond the horizon is simulated at once.
-        let latest = match time > script.horizon() {
-            true => Moment::end_of(time),
-            false => self.start_of_slices(&script, work),
-        };
-        self.resumed(script, latest).played(time, work)
-    }
-
-    /// Only simulating can go on in slices. So if indexing the common records would be more than
-    /// this much work, the simulation resumes earlier: where the index does.
-    fn start_of_slices(&self, script: &Script, work: u64) -> Moment {
-        let run = self.get();
-        let end = Moment::end_of(script.horizon());
-        let common = run.records_in_common(script, end);
-        let indexed = self.reading_within(common).map_or(0, |reading| reading.index.records());
-        if (common - indexed) as u64 <= work / EVENT_WORK {
-            return end;
-        }
-        let first_unindexed = run.trace().get(EventId(indexed as u32));
-        first_unindexed.map_or(end, |record| Moment::end_of(record.moment.time))
+        let end = Moment::end_of(time.max(script.horizon()));
+        self.resumed(script, end).played(time, work)
     }
 
     /// The run of a script, played and read up to where it parts from this one, or to `latest`.
     fn resumed(&self, script: Script, latest: Moment) -> Self {
+        let (earlier, own) = (self.clone(), script.clone());
+        let resume = async move |slicer: &Slicer| earlier.resume(own, latest, slicer).await;
+        SharedRun::adopted(prepared("resume", script.clone(), resume), script)
+    }
+
+    async fn resume(&self, script: Script, latest: Moment, slicer: &Slicer) -> Self {
         let common = self.get().records_in_common(&script, latest);
         let mut run = self.get().revised(script, latest);
         run.approach(latest.time, common.saturating_sub(run.trace().len()));
@@ -55,9 +50,10 @@ impl SharedRun {
         let last = run.trace().iter().next_back().map(|(_, record)| record.moment.time);
         run.extend_to(last.unwrap_or_default());
 
-        let (mut index, health) = self.read_up_to_change(&mut run, common);
+        let (mut index, health) = self.read_up_to_change(&mut run, common, slicer).await;
         let at_change = Reading { index: Rc::new(index.clone()), health: Rc::new(health.clone()) };
         index.read_on(&mut run);
+        spend(COPYING);
 
         SharedRun {
             health: Rc::new(RefCell::new(health)),
@@ -69,18 +65,33 @@ impl SharedRun {
     }
 
     /// The index and the audit of the records that another run has in common with this one.
-    fn read_up_to_change(&self, run: &mut Run, common: usize) -> (RunIndex, Health) {
+    async fn read_up_to_change(
+        &self,
+        run: &mut Run,
+        common: usize,
+        slicer: &Slicer,
+    ) -> (RunIndex, Health) {
         let (mut index, mut health) = match self.reading_within(common) {
             Some(Reading { index, health }) => {
                 (Rc::unwrap_or_clone(index), Rc::unwrap_or_clone(health))
             }
             None => (RunIndex::default(), Health::new(&run.script().setup)),
         };
-        index.resume(run, common);
+        index.resume(run);
         // The audit goes no further than it has here. Nobody looks at the runs between two edits.
         let audited = self.health.borrow().audit().records();
-        health.follow(run.trace(), common.min(audited));
-        (index, health)
+        let is_audit_behind = health.audit().records() < index.records().min(audited);
+        let mut read = if is_audit_behind { health.audit().records() } else { index.records() };
+        loop {
+            read = common.min(read + STEP);
+            index.read_until(run, read);
+            health.follow(run.trace(), read.min(audited));
+            if read == common {
+                return (index, health);
+            }
+            spend(STEP as u64 * EVENT_WORK);
+            slicer.pause("Reading the run", read, common).await;
+        }
     }
 
     /// The latest reading that depends on no more than this many records.

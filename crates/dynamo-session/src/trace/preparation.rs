@@ -1,0 +1,134 @@
+//! Lets an action's long work go on in slices, although the reducer cannot pause.
+//!
+//! Work that grows with the run is an `async` closure that is passed to [`prepared`]. Usually it is
+//! finished there. During an *attempt*, it is interrupted once the attempt has done its share of
+//! work. The reducer then ends early and its result is dropped. The interrupted work is finished in
+//! slices, and the next attempt at the same action finds its result, and all earlier ones.
+
+use std::any::Any;
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
+use std::task::Poll;
+
+use dynamo_sim::Script;
+use dynamo_sim::sliced::{Slicer, Task};
+use dynamo_sim::trace::EVENT_WORK;
+
+/// The work of one attempt. It takes about twice as long as the response to a put.
+const SHARE: u64 = 10_000 * EVENT_WORK;
+/// Each attempt finishes some work for good. Should one not, an action still ends after this many.
+const MOST_ATTEMPTS: u32 = 40;
+
+type Value = Rc<dyn Any>;
+
+/// What a result is found by: the name of the work, and the script that it is about.
+type Key = (&'static str, Script);
+
+/// What the attempts at one action have done so far.
+#[derive(Default)]
+pub(crate) struct Preparation {
+    attempts: u32,
+    /// The work at which the running attempt ends; see [`spend`].
+    limit: u64,
+    /// The results that the running attempt has asked for, and those that it has yet to.
+    used: Vec<(Key, Value)>,
+    unused: Vec<(Key, Value)>,
+    interrupted: Option<(Option<Key>, Task<'static, Value>)>,
+}
+
+// Any function of the reducer may simulate, so a parameter would have to pass through all of them.
+thread_local! {
+    static ATTEMPT: RefCell<Option<Preparation>> = const { RefCell::new(None) };
+    static SPENT: Cell<u64> = const { Cell::new(0) };
+}
+
+/// Counts work that has been done, in the simulator's units.
+pub(crate) fn spend(work: u64) {
+    SPENT.set(SPENT.get() + work);
+}
+
+/// Whether the running attempt has been interrupted. Nothing that it finds afterwards may be kept.
+pub(crate) fn is_interrupted() -> bool {
+    ATTEMPT.with_borrow(|attempt| attempt.as_ref().is_some_and(Preparation::is_interrupted))
+}
+
+/// The result of work about a script, or `None` if the attempt has been interrupted.
+pub(crate) fn prepared<T: Clone + 'static>(
+    name: &'static str,
+    script: Script,
+    work: impl AsyncFnOnce(&Slicer) -> T + 'static,
+) -> Option<T> {
+    let task = Task::new(async move |slicer| Rc::new(work(slicer).await) as Value);
+    result_of(Some((name, script)), task)?.downcast_ref().cloned()
+}
+
+/// Does work that keeps its own result, as a run does.
+pub(crate) fn prepare(work: impl AsyncFnOnce(&Slicer) + 'static) {
+    let task = Task::new(async move |slicer| {
+        work(slicer).await;
+        Rc::new(()) as Value
+    });
+    result_of(None, task);
+}
+
+fn result_of(key: Option<Key>, task: Task<'static, Value>) -> Option<Value> {
+    // While the attempt is taken, work within this work is finished at once.
+    let Some(mut attempt) = ATTEMPT.take() else { return Some(task.finish()) };
+    let value = attempt.result_of(key, task);
+    ATTEMPT.set(Some(attempt));
+    value
+}
+
+impl Preparation {
+    /// Makes an attempt. Returns `None` if it has been interrupted.
+    pub(crate) fn attempt<T>(&mut self, reduce: impl FnOnce() -> T) -> Option<T> {
+        self.attempts += 1;
+        self.limit = if self.attempts < MOST_ATTEMPTS { SPENT.get() + SHARE } else { u64::MAX };
+        self.used.append(&mut self.unused);
+        self.unused = std::mem::take(&mut self.used);
+
+        ATTEMPT.set(Some(std::mem::take(self)));
+        let result = reduce();
+        *self = ATTEMPT.take().unwrap_or_default();
+        (!self.is_interrupted()).then_some(result)
+    }
+
+    /// Whether there is work to finish before the next attempt.
+    pub(crate) fn is_interrupted(&self) -> bool {
+        self.interrupted.is_some()
+    }
+
+    /// How much of that work is done, in percent.
+    pub(crate) fn percent(&self) -> u64 {
+        self.interrupted.as_ref().map_or(100, |(_, task)| task.phase().percent)
+    }
+
+    /// Does a small part of that work, and returns its result after the last one.
+    pub(crate) fn step(&mut self) -> Option<Value> {
+        let (_, task) = self.interrupted.as_mut()?;
+        let Poll::Ready(value) = task.step() else { return None };
+        if let Some((Some(key), _)) = self.interrupted.take() {
+            self.used.push((key, value.clone()));
+        }
+        Some(value)
+    }
+
+    fn result_of(&mut self, key: Option<Key>, task: Task<'static, Value>) -> Option<Value> {
+        if self.is_interrupted() {
+            return None;
+        }
+        // Each result is given out once, so that two runs of one script stay two runs.
+        if let Some(index) = self.unused.iter().position(|(known, _)| Some(known) == key.as_ref()) {
+            let (key, value) = self.unused.remove(index);
+            self.used.push((key, value.clone()));
+            return Some(value);
+        }
+        self.interrupted = Some((key, task));
+        loop {
+            let value = self.step();
+            if value.is_some() || SPENT.get() >= self.limit {
+                return value;
+            }
+        }
+    }
+}

@@ -1,0 +1,163 @@
+//! An action that waits for its long work ends in the same state as one that is applied at once.
+
+use dynamo_analysis::overview::Mode;
+use dynamo_session::commands::what_if::WhatIf;
+use dynamo_session::session::{
+    Action, Author, Backlog, Branching, Clock, Jump, Navigate, Playback, Replaying, Select, Session,
+};
+use dynamo_session::trace::order::Way;
+use dynamo_session::trace::shared::without_waiting;
+use dynamo_sim::trace::EVENT_WORK;
+use dynamo_sim::{Moment, Time};
+
+use crate::integration::driver::{Dice, FRAME, command, compared_with, opened, script, submitted};
+
+/// The state once no action waits, and the number of steps that this has taken.
+fn drained(backlog: &mut Backlog, mut session: Session) -> (Session, usize) {
+    let mut steps = 0;
+    while !backlog.is_empty() {
+        session = backlog.step(&session).map_or(session, |(next, _)| next);
+        steps += 1;
+    }
+    (session, steps)
+}
+
+fn in_slices(session: &Session, action: Action) -> (Session, usize) {
+    let mut backlog = Backlog::default();
+    match backlog.submit(session, action) {
+        Some((next, _)) => (next, 0),
+        None => drained(&mut backlog, session.clone()),
+    }
+}
+
+fn summary(session: &Session) -> String {
+    let replay = session.replay().and_then(|open| open.result.as_ref());
+    let replay =
+        replay.map(|(replayed, verdict)| (replayed.runs[1].get().script().to_string(), verdict));
+    let notice = session.notice.as_ref().map(|notice| &notice.text);
+    let steps = session.document.run.index().steps.over(session.playhead());
+    let (now, stop) = (session.playhead(), session.player.stop());
+    format!(
+        "{}\n{now} {stop:?} {steps} {notice:?} {replay:?}",
+        session.document.saved(Default::default())
+    )
+}
+
+/// Applies each action in both ways, and returns how many have had to wait.
+fn compare(session: &Session, actions: Vec<Action>) -> usize {
+    let mut waited = 0;
+    let (mut sliced, mut whole) = (session.clone(), session.clone());
+    for action in actions {
+        let name = format!("{action:?}");
+        // This one comes first, because the two share what either has simulated of the first run.
+        let (next, steps) = in_slices(&sliced, action.clone());
+        sliced = next;
+        whole = whole.reduce(action);
+        assert_eq!(summary(&sliced), summary(&whole), "{name}");
+        waited += usize::from(steps > 0);
+    }
+    waited
+}
+
+fn clicked(count: usize, dice: &mut Dice) -> Session {
+    (0..count).fold(Session::default(), |session, number| {
+        let put = format!("c{} put k{} v{number}", 1 + dice.below(2), dice.below(5));
+        let line = if dice.below(3) == 0 { "c1 get k0" } else { &put };
+        session.reduce(submitted(line)).reduce(Jump::ToResult)
+    })
+}
+
+#[test]
+fn edits_of_many_steps_end_as_they_do_at_once() {
+    for seed in dynamo_seeds::seeds(1) {
+        let mut dice = Dice(seed);
+        let session = clicked(110, &mut dice);
+        let actions = vec![
+            Author::Move(1 + dice.below(9), Way::Back).into(),
+            Author::Commands(dice.below(9), Vec::new()).into(),
+            Replaying::Open(WhatIf::new(vec![("r", "3".into())])).into(),
+            Replaying::Simulate.into(),
+            Replaying::Adopt.into(),
+            Playback::GoTo(dice.below(9)).into(),
+            command("crash n2"),
+            Action::Undo,
+        ];
+        assert!(compare(&session, actions) >= 4, "seed {seed}");
+    }
+}
+
+fn seconds(count: u64) -> Moment {
+    Moment::at(Time(count * 1_000_000))
+}
+
+const TRAFFIC: &str = "setup nodes=5\nat 0s workload rate=50 keys=20 length=unlimited";
+
+#[test]
+fn actions_under_traffic_end_as_they_do_at_once() {
+    let actions = vec![
+        Playback::Aim(seconds(25)).into(),
+        Branching::Vary(compared_with("strict")).into(),
+        command("crash n2"),
+        Action::Undo,
+        Playback::Aim(seconds(12)).into(),
+        command("slow n3 10"),
+    ];
+    assert!(compare(&opened(TRAFFIC), actions) >= 4);
+}
+
+#[test]
+fn no_step_simulates_much() {
+    let (session, mut backlog) = (opened(TRAFFIC), Backlog::default());
+    let work = || session.document.run.get().work();
+    let mut before = work();
+    assert!(backlog.submit(&session, Playback::Aim(seconds(40)).into()).is_none());
+    while !backlog.is_empty() {
+        assert!(work() - before < 15_000 * EVENT_WORK);
+        before = work();
+        backlog.step(&session);
+    }
+}
+
+#[test]
+fn commands_wait_in_order_while_the_view_changes_and_time_stands_still() {
+    let (session, mut backlog) = (opened(TRAFFIC).reduce(Playback::Toggle), Backlog::default());
+    for action in [
+        Playback::Aim(seconds(60)).into(),
+        Playback::Aim(seconds(30)).into(),
+        command("crash n2"),
+        FRAME,
+    ] {
+        assert!(backlog.submit(&session, action).is_none());
+    }
+    let (session, _) =
+        backlog.submit(&session, Select::Mode(Mode::Gossip).into()).expect("at once");
+
+    let (session, _) = drained(&mut backlog, session);
+    assert_eq!(session.mode(), Mode::Gossip);
+    assert!(script(&session).contains("at 30s crash n2"), "{}", script(&session));
+    assert!(session.document.run.known_until() < seconds(60).time, "the first drag was dropped");
+}
+
+#[test]
+fn stop_drops_the_waiting_actions() {
+    let (session, mut backlog) = (opened(TRAFFIC), Backlog::default());
+    backlog.submit(&session, Playback::Aim(seconds(60)).into());
+    backlog.submit(&session, command("crash n2"));
+    let notice = backlog.with_progress(&session).notice.clone().expect("the progress");
+    assert!(notice.percent.is_some_and(|percent| percent < 100));
+    assert!(backlog.submit(&session, Action::Quiet(notice.number)).is_none());
+    assert!(backlog.is_empty());
+}
+
+#[test]
+fn a_reload_arrives_at_its_moment_in_slices() {
+    let saved = opened(TRAFFIC).reduce(Jump::PauseAt(seconds(30))).autosave();
+    let mut page = without_waiting(|| Session::default().reduce(Navigate::Open(Box::new(saved))));
+    assert!(page.document.run.known_until() < seconds(20).time);
+    // Whoever leaves the document meanwhile finds it at that moment again.
+    assert_eq!(page.reduce(Navigate::Reset).reduce(Action::Undo).playhead(), seconds(30));
+    while page.is_loading() {
+        page = page.reduce(Clock::LoadOn);
+    }
+    assert_eq!(page.playhead(), seconds(30));
+}
