@@ -1,8 +1,10 @@
 //! How each record changes a view.
 
+use dynamo_core::History;
 use dynamo_core::clock::Dot;
 use dynamo_core::collections::Set;
 use dynamo_core::id::Subject;
+use dynamo_core::membership::Membership;
 use dynamo_core::ring::{Replica, Role};
 use dynamo_core::storage::{Content, EngineKind, Removal};
 use dynamo_core::{
@@ -260,16 +262,27 @@ impl View {
                     view.unflushed.insert(slot);
                 }
             }
-            (Operation::Keep { history }, Outcome::Kept) => {
-                let before = view.membership.as_ref().unwrap_or(&self.founding);
-                let now = before.with((*history).clone());
-                if now.age() > self.age {
-                    (self.ring, self.age) = (now.ring.clone(), now.age());
-                }
-                view.membership = Some(Shared::new(now));
-            }
+            (Operation::Keep { history }, Outcome::Kept) => self.keep_history(node, &history),
             (Operation::Sync, Outcome::Synced { .. }) => view.unflushed.clear(),
             _ => {}
+        }
+    }
+
+    fn keep_history(&mut self, node: NodeId, history: &History) {
+        let own = self.nodes.get(&node).and_then(|view| view.membership.as_ref());
+        let own = own.unwrap_or(&self.founding);
+        // A node that has heard of the same changes already has their rings, which are slow to build.
+        let has_rings = |other: &&Shared<Membership>| {
+            other.age() == own.age() && other.history.len() == history.len()
+        };
+        let others = self.nodes.values().filter_map(|view| view.membership.as_ref());
+        let now =
+            std::iter::once(own).chain(others).find(has_rings).unwrap_or(own).with(history.clone());
+        if now.age() > self.age {
+            (self.ring, self.age) = (now.ring.clone(), now.age());
+        }
+        if let Some(view) = self.nodes.get_mut(&node) {
+            Shared::make_mut(view).membership = Some(Shared::new(now));
         }
     }
 
