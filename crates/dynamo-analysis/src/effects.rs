@@ -208,7 +208,7 @@ impl Effects {
 
     /// All of them, in the order of time.
     pub fn finish(mut self, run: &Run) -> Vec<Effect> {
-        self.all.sort_by_key(|effect| effect.moment);
+        self.all.sort_by_cached_key(|effect| effect.moment);
         let mut cursor = run.cursor();
         for effect in self.all.iter_mut().filter(|it| matches!(it.action, Action::Transfer(_))) {
             cursor.seek(run, effect.moment);

@@ -196,7 +196,7 @@ pub(crate) fn setup_of_requests(script: &Script) -> Setup {
             timed.push((moment, line));
         }
     }
-    timed.sort_by_key(|(moment, _)| *moment);
+    timed.sort_by_cached_key(|(moment, _)| *moment);
     for (_, line) in timed.into_iter().take_while(|(_, line)| !is_request(&line.command)) {
         match &line.command {
             // The line has not been played, and may yet be rejected.

@@ -53,7 +53,7 @@ fn have_confusable_fields(versions: &[&str]) -> bool {
     let lines = csv.flat_map(|text| grid(text)).collect_vec();
     // A name in another column has probably moved, but numbers are often equal by chance.
     let numbers = lines.iter().flat_map(|line| line.iter().map(|field| field.text).zip(0..));
-    let numbers = numbers.filter(|(text, _)| is_number(text)).sorted().dedup();
+    let numbers = numbers.filter(|(text, _)| is_number(text)).sorted_unstable().dedup();
     lines.iter().any(|line| has_repeats(line))
         || numbers.tuple_windows().any(|((one, _), (next, _))| one == next)
 }
@@ -89,7 +89,11 @@ fn depends_on_position(line: &[Field<'_>]) -> bool {
 }
 
 fn has_repeats(line: &[Field<'_>]) -> bool {
-    line.iter().map(|field| field.text).sorted().tuple_windows().any(|(one, next)| one == next)
+    line.iter()
+        .map(|field| field.text)
+        .sorted_unstable()
+        .tuple_windows()
+        .any(|(one, next)| one == next)
 }
 
 fn has_short_fields(text: &str) -> bool {

@@ -108,7 +108,7 @@ impl Table {
             lists: Lists::new(matchings),
             ids: Set::new(),
             siblings,
-            sources: (0..sources).sorted_by_key(|it| texts[*it]).collect(),
+            sources: (0..sources).sorted_by_cached_key(|it| texts[*it]).collect(),
             forks,
             styles: Vec::new(),
             root: None,

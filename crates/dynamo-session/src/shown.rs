@@ -236,7 +236,7 @@ impl Shown {
     pub fn puts<'a>(&'a self, key: &'a Key) -> impl DoubleEndedIterator<Item = &'a RequestView> {
         let requests = self.view.requests.values().map(|request| &**request);
         let puts = requests.filter(|request| request.started.key == *key && is_put(request));
-        puts.sorted_by_key(|request| request.event)
+        puts.sorted_by_cached_key(|request| request.event)
     }
 
     /// The value that a put wrote; `None` if it deleted.

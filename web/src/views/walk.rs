@@ -24,7 +24,8 @@ fn tokens(ring: &Ring, key: &Key, primaries: &[NodeId]) -> Vec<(NodeId, Option<u
         ring.marks_of(node)
             .map(move |at| (at.0.wrapping_sub(start), node, (at == first).then_some(rank)))
     });
-    let passed = all.filter(|it| it.0 <= last.0.wrapping_sub(start)).sorted_by_key(|it| it.0);
+    let passed =
+        all.filter(|it| it.0 <= last.0.wrapping_sub(start)).sorted_by_cached_key(|it| it.0);
     passed.map(|(_, node, rank)| (node, rank)).collect()
 }
 

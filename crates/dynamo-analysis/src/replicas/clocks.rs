@@ -201,7 +201,7 @@ impl<'a> Clocks<'a> {
             };
             entries.push(entry);
         }
-        entries.sort_by_key(|it| it.actor.node());
+        entries.sort_by_cached_key(|it| it.actor.node());
         Clock { entries, timestamp: None }
     }
 }

@@ -107,7 +107,7 @@ impl Clicks<'_> {
         for (rank, condition) in all.iter_mut().enumerate() {
             condition.rank = rank;
         }
-        all.sort_by_key(|it| it.event);
+        all.sort_by_cached_key(|it| it.event);
         all
     }
 

@@ -218,7 +218,7 @@ impl Entries {
 pub fn returned_to(session: &Session, entry: &Entry) -> Session {
     // An explanation or a replay that a link has opened has no entry of its own.
     let mut kinds = [&entry.layers[..], &[Layer::Why, Layer::Replay]].concat();
-    kinds.sort();
+    kinds.sort_unstable();
     reopened(session, &kinds, &entry.screen)
 }
 

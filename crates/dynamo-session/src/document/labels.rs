@@ -94,7 +94,7 @@ impl Labelling {
     /// The labels of a script that has grown from the opened one.
     fn labels(&self, script: &Script) -> Labels {
         let all = self.0.iter().flat_map(|series| series.name(script).0);
-        all.sorted_by_key(|(put, _)| *put).collect()
+        all.sorted_by_cached_key(|(put, _)| *put).collect()
     }
 }
 

@@ -122,7 +122,7 @@ async fn turns(runs: &[SharedRun; 2], is_left_out: &[bool], slicer: &Slicer) -> 
     let given = own.index().steps.all().iter().filter(|step| !step.commands.is_empty());
     let refused = runs.each_ref().map(refusals);
     let mut turns: Vec<Turn> = Vec::new();
-    for step in given.sorted_by_key(|step| step.commands[0]) {
+    for step in given.sorted_by_cached_key(|step| step.commands[0]) {
         slicer.pause("Comparing the runs", turns.len(), is_left_out.len()).await;
         let mut kept = own_lines(own, step);
         kept.retain(|line| !is_left_out[*line]);

@@ -181,7 +181,7 @@ impl Library {
                 status: DocumentStatus::Unstored,
             });
         }
-        rows.into_values().sorted_by_key(|it| Reverse(it.entry.changed)).collect()
+        rows.into_values().sorted_by_cached_key(|it| Reverse(it.entry.changed)).collect()
     }
 
     fn tick(&mut self) -> u64 {

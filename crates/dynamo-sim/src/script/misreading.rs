@@ -105,7 +105,7 @@ fn outdated_level(reading: &Reading<'_>, run: usize) -> Option<ParseError> {
     let start = reading.commands.iter().find(|written| written.run == run)?.moment;
     let is_in_run = |it: &&Written<'_>| it.run == run || it.run == 0 && it.moment <= start;
     let mut commands: Vec<_> = reading.commands.iter().filter(is_in_run).collect();
-    commands.sort_by_key(|written| written.moment);
+    commands.sort_by_cached_key(|written| written.moment);
 
     let mut levels = Levels::of(&reading.script.setup);
     let mut quorums = Quorums::default();

@@ -41,6 +41,6 @@ impl Outline {
 /// Commands as lines of a script, by time. Those at the same time keep their order.
 pub(super) fn in_order(lines: &[(u64, String)]) -> String {
     let mut lines = lines.to_vec();
-    lines.sort_by_key(|(time, _)| *time);
+    lines.sort_by_cached_key(|(time, _)| *time);
     lines.iter().map(|(time, command)| format!("at {time}ms {command}\n")).collect()
 }

@@ -20,7 +20,7 @@ pub(crate) fn inspect(shown: &Shown, dispatch: &Dispatch, id: ClientId) -> Html 
     let client = shown.view.clients.get(&id);
     let own = shown.view.requests.values().map(|view| &**view);
     let own = own.filter(|view| view.started.request.client == id);
-    let own = own.sorted_by_key(|view| view.event).collect_vec();
+    let own = own.sorted_by_cached_key(|view| view.event).collect_vec();
     let remark = match own.len() {
         0 => "has sent no request yet".into(),
         count => format!("has sent {}", english::counted(count, "request")),

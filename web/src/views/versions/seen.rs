@@ -58,5 +58,5 @@ impl Seen {
 }
 
 fn in_order_of_storing(versions: &[Version]) -> Vec<&Version> {
-    versions.iter().sorted_by_key(|version| version.number).collect()
+    versions.iter().sorted_by_cached_key(|version| version.number).collect()
 }

@@ -57,7 +57,7 @@ fn minority(view: &View, key: &Key) -> Vec<NodeId> {
     let mut order: Vec<NodeId> = layout
         .nodes
         .iter()
-        .sorted_by_key(|(_, spot)| spot.angle.to_bits())
+        .sorted_by_cached_key(|(_, spot)| spot.angle.to_bits())
         .map(|it| *it.0)
         .collect();
     let last = walk.primaries().iter().rfind(|it| is_running(view, **it));

@@ -47,7 +47,7 @@ impl Authored {
                 due.push(Authored { moment, record, text });
             }
         }
-        due.sort_by_key(|it| it.moment);
+        due.sort_by_cached_key(|it| it.moment);
         due
     }
 }

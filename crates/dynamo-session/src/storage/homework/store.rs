@@ -154,7 +154,7 @@ impl Store {
     pub(crate) fn on_device(&self, prefix: &str) -> Vec<HomeworkAttempt> {
         let keys = self.names(Scope::Browser, prefix);
         let mut attempts: Vec<_> = keys.iter().filter_map(|key| self.load(key)).collect();
-        attempts.sort_by_key(|attempt| Reverse(attempt.changed));
+        attempts.sort_by_cached_key(|attempt| Reverse(attempt.changed));
         attempts
     }
 

@@ -18,7 +18,7 @@ pub(crate) fn hops(showing: &Showing<'_>, run: &SharedRun) -> Vec<Highlight> {
             in_order.push(*hop);
         }
     }
-    in_order.sort_by_key(|hop| hop.start);
+    in_order.sort_by_cached_key(|hop| hop.start);
     let mut cursor = run.get().cursor();
     let mut all: Vec<Highlight> = Vec::new();
     let (mut group, mut origin) = (Vec::new(), String::new());
