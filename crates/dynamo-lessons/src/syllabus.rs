@@ -122,10 +122,20 @@ impl Term {
 /// Between two terms in the glossary.
 const HEADING: &str = "\n## ";
 
+/// The part of the glossary about the term that a word means.
+fn part_about(word: &str) -> Option<&'static str> {
+    let name = |part: &&str| part.lines().next().is_some_and(|name| is_meant(name.trim(), word));
+    text(GLOSSARY)?.split(HEADING).skip(1).find(name)
+}
+
+/// Whether a word of a text means a term. Unlike [`term`], it parses nothing.
+pub fn is_term(word: &str) -> bool {
+    part_about(word).is_some()
+}
+
 /// The term that a word of a text means. Reads no other part of the glossary.
 pub fn term(word: &str) -> Option<Term> {
-    let name = |part: &&str| part.lines().next().is_some_and(|name| is_meant(name.trim(), word));
-    let part = text(GLOSSARY)?.split(HEADING).skip(1).find(name)?;
+    let part = part_about(word)?;
     read_glossary(&format!("{HEADING}{part}")).ok()?.pop()
 }
 

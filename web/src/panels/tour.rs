@@ -43,12 +43,15 @@ pub(crate) fn Tour(TourProps { shown, chapter, is_playing, after }: &TourProps) 
     let inputs = (shown.run.clone(), shown.run.events_at(until), shown.focus.clone(), *chapter);
     let suggestion = use_memo(inputs, |_| session.suggestion());
     let can_leave = Surface::of(&session).navigation;
-    let lessons = use_memo(*chapter, |it| lessons(*it, can_leave));
     let is_presenting = use_presenting();
     let (node, insight) = (use_node_ref(), session.insight());
     let stop = (*chapter, insight.as_ref().map(|it| it.heading.clone()));
     use_effect_with((node.clone(), stop), |(node, _)| rewind(node));
     let is_over = Option::as_ref(&suggestion).is_some_and(|next| next.step.ends_chapter());
+    // Their titles need the Markdown parser, which the first screen can do without.
+    let lessons = use_memo(is_over.then_some(*chapter), |finished| {
+        finished.map(|chapter| lessons(chapter, can_leave)).unwrap_or_default()
+    });
 
     let question = Option::as_ref(&suggestion).filter(|_| !is_over).map(|next| next.question);
     let place = (*chapter, is_over, question, session.has_only_looked());

@@ -1,6 +1,6 @@
 //! A term of the glossary, in a lesson or in the tour.
 
-use dynamo_lessons::{Block, Inline, plain};
+use dynamo_lessons::{Block, Inline, plain, syllabus};
 use web_sys::Element;
 
 use crate::kit::pane::hidden_below;
@@ -26,10 +26,12 @@ pub(crate) fn Term(TermProps { name, render }: &TermProps) -> Html {
     let is_open = opened.as_ref() == Some(name);
     let definition = use_node_ref();
     use_in_view(&definition, is_open);
-    let term = use_memo(name.clone(), |name| dynamo_lessons::term(name));
-    let Some(term) = &*term else {
+    let is_known = *use_memo(name.clone(), |name| syllabus::is_term(name));
+    // Only an open term is parsed, because the parsers would delay the first screen.
+    let open_term = use_memo(is_open.then(|| name.clone()), |name| syllabus::term(name.as_ref()?));
+    if !is_known {
         return html! { <strong>{ name }</strong> };
-    };
+    }
     let onclick = {
         let name = name.clone();
         Callback::from(move |_: MouseEvent| opened.set((!is_open).then(|| name.clone())))
@@ -42,7 +44,7 @@ pub(crate) fn Term(TermProps { name, render }: &TermProps) -> Html {
     html! {
         <span class="term">
             <button type="button" class="term-name" aria-expanded={is_open.to_string()} {onclick}>{ name }</button>
-            if is_open {
+            if let Some(term) = &*open_term {
                 <span ref={definition} class="term-text" role="note">
                     { for term.text.iter().map(paragraph) }
                     { " " }

@@ -110,7 +110,9 @@ fn a_word_of_a_text_leads_to_its_term() {
     for known in glossary().expect("a glossary") {
         for word in [known.name.clone(), known.name.to_uppercase(), format!("{}s", known.name)] {
             assert_eq!(term(&word).as_ref(), Some(&known), "{word}");
+            assert!(syllabus::is_term(&word), "{word}");
         }
     }
     assert_eq!(term("customer"), None);
+    assert!(!syllabus::is_term("customer"));
 }
