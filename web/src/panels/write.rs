@@ -114,6 +114,7 @@ pub(crate) fn Write(props: &WriteProps) -> Html {
         merge.is_some().then_some("can-merge"),
         props.can_fold.then_some("can-fold"),
         is_folded.then_some("is-folded"),
+        (props.can_fold && !is_folded).then_some("is-unfolded"),
         is_quorum_open.then_some("is-quorum-open")
     );
     let drawing = Drawing { props, turn, state, merge, is_folded, is_quorum_open, dispatch };
