@@ -4,6 +4,7 @@ use dynamo_session::address::entries::{Browser, Entry};
 use gloo_utils::window;
 
 use crate::platform::location::Form;
+use crate::platform::query::Query;
 
 /// Writes entries with an address.
 ///
@@ -17,8 +18,11 @@ pub(crate) struct Tab {
 
 /// Whether the page has the history to itself. An iframe would add its entries to its host's.
 pub(crate) fn has_own_history() -> bool {
-    let is_top = window().top().is_ok_and(|top| top == Some(window()));
-    is_top && Form::of_the_address() != Form::Embed
+    thread_local! {
+        /// Each frame of playback asks, and the answer never changes.
+        static IS_TOP: bool = window().top().is_ok_and(|top| top == Some(window()));
+    }
+    IS_TOP.with(|is_top| *is_top) && Query::current().form != Form::Embed
 }
 
 impl Browser for Tab {
