@@ -33,7 +33,7 @@ use hand::{hand_bar, use_hand};
 use layers::Layers;
 use magnifier::use_magnifier;
 
-use crate::kit::hooks::use_size;
+use crate::kit::hooks::use_size_beside;
 use crate::kit::prelude::*;
 use crate::kit::shapes::element;
 use crate::state::store::use_dispatch;
@@ -49,6 +49,9 @@ pub(crate) struct StageProps {
     /// Whether nodes have a button that crashes or restarts them.
     #[prop_or_default]
     pub has_power: bool,
+    /// Whether the health chart takes a part of its room.
+    #[prop_or_default]
+    pub has_chart: bool,
     /// The name of the run, if two runs are compared.
     #[prop_or_default]
     pub name: Option<String>,
@@ -78,6 +81,7 @@ impl PartialEq for StageProps {
             && self.name == other.name
             && self.differences == other.differences
             && self.has_power == other.has_power
+            && self.has_chart == other.has_chart
     }
 }
 
@@ -125,7 +129,7 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
 /// Lays the scene out for the size of its element, and prepares to handle input on it.
 #[hook]
 fn use_gestures(props: &StageProps, field: &NodeRef) -> Rc<Gestures> {
-    let measured = use_size(field);
+    let measured = use_size_beside(field, props.has_chart);
     let magnifier = use_magnifier(&props.sight, field, measured);
     let sight = RingData { magnifier, has_links: true, ..props.sight.clone() };
     let size = sight.layout(*use_memo(measured, |measured| zoom::scene_size(*measured)));

@@ -72,14 +72,30 @@ pub(crate) fn use_media(query: &'static str) -> bool {
 /// The size of an element, in pixels; zero until it is on the page.
 #[hook]
 pub(crate) fn use_size(node: &NodeRef) -> (f64, f64) {
-    let size = use_state_eq(|| (0.0, 0.0));
-    let set = size.setter();
-    use_effect_with(node.clone(), move |node| {
+    use_size_beside(node, false)
+}
+
+/// The same for an element that shares its room with a neighbour. When that comes or goes, the
+/// element is measured at once, so that it is not first drawn for its old size.
+#[hook]
+pub(crate) fn use_size_beside(node: &NodeRef, has_neighbour: bool) -> (f64, f64) {
+    let size = use_mut_ref(|| (0.0, 0.0));
+    let render = use_force_update();
+    use_memo(has_neighbour, |_| {
+        if let Some(element) = node.cast() {
+            size.replace(client_size(&element));
+        }
+    });
+    let current = *size.borrow();
+    // A new observer always reports, and so corrects a measurement of a half-rendered page.
+    use_effect_with((node.clone(), has_neighbour), move |(node, _)| {
         let element = node.cast::<HtmlElement>();
         let measured = element.clone();
         let listener = Closure::<dyn FnMut()>::new(move || {
-            if let Some(element) = &measured {
-                set.set((f64::from(element.client_width()), f64::from(element.client_height())));
+            if let Some(now) = measured.as_ref().map(client_size)
+                && size.replace(now) != now
+            {
+                render.force_update();
             }
         });
         let observer = ResizeObserver::new(listener.as_ref().unchecked_ref()).ok();
@@ -97,7 +113,11 @@ pub(crate) fn use_size(node: &NodeRef) -> (f64, f64) {
             drop(listener);
         }
     });
-    *size
+    current
+}
+
+fn client_size(element: &HtmlElement) -> (f64, f64) {
+    (element.client_width().into(), element.client_height().into())
 }
 
 /// Whether an element is in view, or else the whole page, wherever the pages around it are scrolled to.

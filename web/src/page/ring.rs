@@ -196,8 +196,9 @@ fn ring(props: &RingProps, is_still: bool, dispatch: Dispatch) -> Html {
         sight.has_only_power = true;
     }
     let is_event = session.selection.lit.is_none() && shown.pick.is_none();
+    let has_chart = shown.open_chart().is_some();
     html! {
-        <Stage {sight} has_power={surface.power} {is_event} {cutting} is_drawn_on={!surface.is_embed} {on_cutting} {on_pick} {on_command} />
+        <Stage {sight} has_power={surface.power} {has_chart} {is_event} {cutting} is_drawn_on={!surface.is_embed} {on_cutting} {on_pick} {on_command} />
     }
 }
 
