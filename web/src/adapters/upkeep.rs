@@ -1,6 +1,7 @@
 //! Protects the stored documents: from the releases that evict them, and from the browser.
 
 use dynamo_session::session::Session;
+use gloo_render::request_animation_frame;
 use gloo_timers::callback::Timeout;
 use js_sys::{Array, Function, Promise, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
@@ -18,7 +19,11 @@ const SILENT_VENDORS: [&str; 2] = ["Google Inc.", "Apple Computer, Inc."];
 pub(crate) fn use_import(dispatch: &Dispatch) {
     let dispatch = dispatch.clone();
     use_effect_with((), move |()| {
-        Timeout::new(0, move || dispatch.workspace().import_documents()).forget();
+        // A timer alone would fire before the first frame, and this lists all of the storage.
+        let frame = request_animation_frame(move |_| {
+            Timeout::new(0, move || dispatch.workspace().import_documents()).forget();
+        });
+        move || drop(frame)
     });
 }
 
