@@ -20,6 +20,8 @@ pub struct Comparison {
     pub(super) is_exercise: bool,
     /// The first column of an earlier version.
     earlier: usize,
+    /// The column of each version that has one.
+    columns: Vec<Option<usize>>,
 }
 
 impl Comparison {
@@ -37,7 +39,12 @@ impl Comparison {
         texts.extend(ancestry.earlier.iter().map(text));
         let forks = forks(&ancestry, earlier);
         let table = Table::of(&texts, ancestry.siblings.len(), earlier, forks, &draft.matchings);
-        Comparison { table, ancestry, earlier, is_exercise }
+        let mut columns = vec![None; ancestry.versions.len()];
+        let siblings = ancestry.siblings.iter().zip(0..);
+        for (version, column) in siblings.chain(ancestry.earlier.iter().zip(earlier..)) {
+            columns[*version].get_or_insert(column);
+        }
+        Comparison { table, ancestry, earlier, columns, is_exercise }
     }
 
     /// The comparison of these versions for another draft, unless it would equal this one.
@@ -62,8 +69,7 @@ impl Comparison {
 
     /// The column of a version, if it has one.
     pub fn column(&self, version: usize) -> Option<usize> {
-        let find = |all: &[usize]| all.iter().position(|it| *it == version);
-        find(&self.ancestry.siblings).or_else(|| Some(self.earlier + find(&self.ancestry.earlier)?))
+        *self.columns.get(version)?
     }
 
     /// The siblings that can be chosen in a row. A tombstone, for example, has no fields.

@@ -1,6 +1,7 @@
 //! What each sibling changed since the common ancestor, and which of those changes a result lacks.
 
 use dynamo_core::ClientId;
+use itertools::Itertools;
 
 use super::comparison::Comparison;
 use super::numbers::{are_equal, number, sum};
@@ -65,27 +66,47 @@ pub struct RowVerdict {
 
 impl Comparison {
     /// The cells of the latest common ancestors of two siblings.
-    pub(super) fn bases<'a>(&self, row: &'a Row, one: usize, other: usize) -> Vec<&'a Cell> {
+    pub(super) fn bases<'a>(
+        &self,
+        row: &'a Row,
+        one: usize,
+        other: usize,
+    ) -> impl Iterator<Item = &'a Cell> {
         let bases = self.ancestry.bases[one][other].iter();
-        bases.filter_map(|it| Some(&row.cells[self.column(*it)?])).collect()
+        bases.filter_map(|it| Some(&row.cells[self.column(*it)?]))
     }
 
     /// The changes in a row. Without the ancestor, whatever a sibling has may be a change.
     pub(crate) fn changes(&self, row: &Row) -> Vec<Change> {
-        self.options(row).into_iter().filter_map(|it| self.change(row, it)).collect()
+        let siblings = &row.cells[..self.ancestry.siblings.len()];
+        let is_agreed = siblings.iter().all_equal();
+        // Most of many siblings have the same cell, and so the same rivals.
+        let mut last: Option<(&Cell, Vec<usize>)> = None;
+        let mut changes = Vec::new();
+        for column in self.options(row) {
+            let cell = &row.cells[column];
+            last.take_if(|(of, _)| *of != cell);
+            let is_rival = |other: &Cell| is_agreed || !row.agree(other, cell);
+            let (_, rivals) =
+                last.get_or_insert_with(|| (cell, siblings.iter().positions(is_rival).collect()));
+            changes.extend(self.change(row, column, rivals, is_agreed));
+        }
+        changes
     }
 
-    fn change(&self, row: &Row, column: usize) -> Option<Change> {
+    fn change(
+        &self,
+        row: &Row,
+        column: usize,
+        rivals: &[usize],
+        is_agreed: bool,
+    ) -> Option<Change> {
         let (cell, mut before, mut is_blind) = (&row.cells[column], None, false);
-        let siblings = &row.cells[..self.ancestry.siblings.len()];
-        let is_agreed = siblings.iter().all(|it| it == cell);
-        let is_rival =
-            |it: &usize| *it != column && (is_agreed || !row.agree(&siblings[*it], cell));
-        for other in (0..siblings.len()).filter(is_rival) {
-            let bases = self.bases(row, column, other);
-            match bases.iter().find(|it| !row.agree(it, cell)) {
-                Some(base) => before = before.max(Some(*base)),
-                None if bases.is_empty() => is_blind = true,
+        for &other in rivals.iter().filter(|other| **other != column) {
+            let bases = || self.bases(row, column, other);
+            match bases().find(|it| !row.agree(it, cell)) {
+                Some(base) => before = before.max(Some(base)),
+                None if bases().next().is_none() => is_blind = true,
                 None if is_agreed => {}
                 // The other side has seen this value and replaced it.
                 None => return None,

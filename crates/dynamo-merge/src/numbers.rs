@@ -27,7 +27,7 @@ impl Comparison {
         let columns = self.counters(row);
         let both_changed = |one: usize, other: usize| {
             let is_old = |base: &Cell| *base != row.cells[one] && *base != row.cells[other];
-            self.bases(row, one, other).into_iter().any(|it| is_old(it) && number(it).is_some())
+            self.bases(row, one, other).any(|it| is_old(it) && number(it).is_some())
         };
         columns.iter().any(|one| columns.iter().any(|other| both_changed(*one, *other)))
     }

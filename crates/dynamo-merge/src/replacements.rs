@@ -3,6 +3,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use itertools::Itertools;
+
 /// The columns of two siblings and of a latest common ancestor.
 #[derive(Clone, Copy)]
 pub(crate) struct Fork {
@@ -55,10 +57,13 @@ pub(crate) fn places(
 /// The items that Three-way cannot place: several for one place, or one for several places.
 pub(crate) fn contested(orders: &[Vec<usize>], forks: &[Fork]) -> BTreeSet<usize> {
     let mut contested = BTreeSet::new();
-    for Fork { sides: [left, right], base } in forks {
-        let on_the_right = between(&orders[*base], &orders[*right]);
-        for one in between(&orders[*base], &orders[*left]) {
-            for other in &on_the_right {
+    // Each sibling is in a fork with every other one, so its replacements are found only once.
+    for forks in forks.chunk_by(|one, other| one.base == other.base) {
+        let base = &orders[forks[0].base];
+        let replacements: Vec<_> = orders.iter().map(|order| between(base, order)).collect();
+        for Fork { sides: [left, right], .. } in forks {
+            for (one, other) in replacements[*left].iter().cartesian_product(&replacements[*right])
+            {
                 if !one.old.iter().any(|item| other.old.contains(item)) {
                     contested.extend(one.new.iter().filter(|item| other.new.contains(item)));
                     continue;
