@@ -198,12 +198,14 @@ impl Health {
         let mut backlog = Backlog::default();
         let members =
             (!membership.history.is_empty()).then(|| self.memberships.required(&Set::new()));
+        let ring = &membership.ring;
+        let mut primaries = ring.primaries(membership.n());
         for key in oracle.keys() {
             backlog.stranded += members.as_ref().map_or(0, |it| oracle.stranded(key, it).len());
             let hints = oracle.places(key).filter(|((_, store), _)| *store != Store::Main);
             backlog.hints += hints.count() as u32;
             let Some(last) = oracle.acks(key).last() else { continue };
-            for node in membership.ring.preference(key, membership.n()).primaries() {
+            for node in primaries.of(ring.partition_of(ring.position(key))) {
                 let stored = oracle.at(key, &(*node, Store::Main)).into_iter();
                 let siblings: Vec<Sibling> =
                     stored.flat_map(|it| it.siblings()).map(|(_, it)| it.clone()).collect();

@@ -70,12 +70,12 @@ impl View {
     /// The ranges that two nodes both replicate, unless both hold nothing there.
     pub fn compare_trees(&self, nodes: [NodeId; 2]) -> Vec<RangeDiff> {
         let trees = nodes.map(|node| self.trees_of(node));
-        let n = self.founding.n();
+        let mut primaries = self.ring.primaries(self.founding.n());
         let mut ranges = Vec::new();
         for (partition, _) in self.ring.partitions() {
             let found = [trees[0].get(&partition), trees[1].get(&partition)];
-            let list = self.ring.preference_of(partition, n);
-            let keep = nodes.iter().all(|node| list.primaries().contains(node));
+            let replicas = primaries.of(partition);
+            let keep = nodes.iter().all(|node| replicas.contains(node));
             if !keep || found.iter().all(Option::is_none) {
                 continue;
             }
