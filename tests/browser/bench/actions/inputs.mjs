@@ -68,7 +68,7 @@ async function clickAll(labels) {
       await rendered();
     }
   }
-  return dynamo.text().replace(/^until .*$/m, `until ${dynamo.moment().micros + 1}us`).trimEnd() + "\n";
+  return `${dynamo.text().replace(/^until .*\n?/m, "").trimEnd()}\nuntil ${dynamo.moment().micros + 1}us\n`;
 }
 
 // A run in which each step starts where playback paused after the last one.

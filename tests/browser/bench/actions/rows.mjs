@@ -144,7 +144,7 @@ export const DIMENSIONS = [
     name: "keys",
     sizes: [10, 100, 1_000],
     script: inputs.keys,
-    sequences: [[...MEMBERSHIP, crash, pressed("Recover all")], [mode("Merkle"), ...MERKLE.slice(2)], INSPECTOR],
+    sequences: [[...MEMBERSHIP, crash, row("Restart", click(/^Restart n/))], [mode("Merkle"), ...MERKLE.slice(2)], INSPECTOR],
     commands: CLI,
   },
   {
