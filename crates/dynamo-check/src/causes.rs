@@ -84,7 +84,7 @@ use faults::Faults;
 pub(crate) use faults::{NOW, Source};
 pub use known::Known;
 pub(crate) use reads::{Gap, gap};
-pub(crate) use replay::{BUDGET, Causes, Observer, PATIENCE, START, is_fault, occurs};
+pub(crate) use replay::{BUDGET, Causes, Observer, PATIENCE, PHASE, START, STEP, is_fault, occurs};
 pub(crate) use replicas::ring_change;
 use revivals::Revivals;
 pub(crate) use revivals::{Revival, deleted_at, is_fenced, tombstone_life};

@@ -2,6 +2,7 @@
 //! same breach.
 
 use dynamo_core::Node;
+use dynamo_sim::sliced::Slicer;
 use dynamo_sim::trace::{EventId, Record};
 use dynamo_sim::{Finding, Moment, Run, Script, Status, Time, TraceEvent};
 
@@ -37,8 +38,8 @@ impl Citations {
         })
     }
 
-    /// Tests the cause and the remedy of one more result. `None` if none is left.
-    pub(crate) fn test_next(&mut self, run: &Run, checks: &Checks, now: Time) -> Option<()> {
+    /// The test of one more result. `None` if none is left.
+    pub(crate) fn next_test(&self, run: &Run, checks: &Checks, now: Time) -> Option<CauseTest> {
         let known = &checks.known;
         let (breach, proposed) = checks.checks.iter().find_map(|check| {
             let breach = check.breach(now, known)?;
@@ -49,7 +50,35 @@ impl Citations {
             (!self.0.iter().any(|it| it.is_for(&breach, known))).then_some((breach, evidence))
         })?;
         let until = Moment::end_of(breach.at.map_or(now, |it| it.time + PATIENCE));
-        let span = (breach.at.unwrap_or(until), until);
+        let length = run.trace().count_until(breach.at.unwrap_or(until));
+        let (script, known) = (run.script().clone(), known.clone());
+        Some(CauseTest { script, known, breach, proposed, length, now, until })
+    }
+
+    pub(crate) fn add(&mut self, Tested(citation): Tested) {
+        self.0.push(citation);
+    }
+}
+
+/// The replays for one result. They borrow nothing, so the run can go on while they pause.
+pub struct CauseTest {
+    script: Script,
+    known: Known,
+    breach: Breach,
+    proposed: Evidence,
+    /// The number of records up to the breach.
+    length: usize,
+    now: Time,
+    until: Moment,
+}
+
+/// What a [`CauseTest`] has shown.
+pub struct Tested(Citation);
+
+impl CauseTest {
+    /// Tests the cause and the remedy.
+    pub async fn replay(self, slicer: &Slicer) -> Tested {
+        let CauseTest { ref script, ref known, breach, proposed, length, now, until } = self;
         let mut observer = Recurrence {
             breach: &breach,
             now,
@@ -59,7 +88,9 @@ impl Citations {
         };
         let causes = match proposed.source {
             Source::Named => Causes::default(),
-            source => Causes::find(run, run.script(), known, &[source], span, &mut observer),
+            source => {
+                Causes::find(script, known, &[source], (length, until), &mut observer, slicer).await
+            }
         };
         // If the trace blamed a harmless fault, its explanation is wrong too.
         let is_refuted =
@@ -67,27 +98,32 @@ impl Citations {
         let evidence = observer.evidence.filter(|_| is_refuted).unwrap_or(proposed);
         // A remedy must prevent the breach, whatever would cause it then.
         observer.original = None;
-        let remedy = Candidates::of(evidence, &breach.found, known)
-            .filter(|_| run.trace().count_until(span.0) < BUDGET)
-            .and_then(|candidates| test_remedies(candidates, run.script(), until, &mut observer))
-            .unwrap_or_default();
-        self.0.push(Citation { breach, faults: known.faults.all.len(), evidence, causes, remedy });
-        Some(())
+        let remedy = match Candidates::of(evidence, &breach.found, known) {
+            Some(candidates) if length < BUDGET => {
+                test_remedies(candidates, script, until, &mut observer, slicer).await
+            }
+            _ => None,
+        };
+        let remedy = remedy.unwrap_or_default();
+        Tested(Citation { breach, faults: known.faults.all.len(), evidence, causes, remedy })
     }
 }
 
 /// Replays the script with each candidate until one prevents the breach. `None` if the budget runs
 /// out.
-fn test_remedies(
+async fn test_remedies(
     candidates: Candidates,
     script: &Script,
     until: Moment,
     observer: &mut dyn Observer,
+    slicer: &Slicer,
 ) -> Option<Remedy> {
     let mut budget = BUDGET;
     for settings in candidates.settings {
         let Some(changed) = with_settings(script, &settings) else { continue };
-        if !occurs(&changed, until, observer, &mut budget)? && !is_luck(changed, until, observer) {
+        if !occurs(&changed, until, observer, &mut budget, slicer).await?
+            && !is_luck(changed, until, observer, slicer).await
+        {
             return Some(Remedy::Confirmed(settings));
         }
     }
@@ -96,12 +132,17 @@ fn test_remedies(
 
 /// Whether the breach returns under another seed. A setting also changes which nodes respond first,
 /// and can prevent a breach by that alone.
-fn is_luck(mut script: Script, until: Moment, observer: &mut dyn Observer) -> bool {
+async fn is_luck(
+    mut script: Script,
+    until: Moment,
+    observer: &mut dyn Observer,
+    slicer: &Slicer,
+) -> bool {
     let mut budget = OTHER_SEEDS_BUDGET;
     for _ in 0..OTHER_SEEDS {
         script.setup.seed.0 = script.setup.seed.0.wrapping_add(1);
         budget = budget.saturating_sub(START + script.lines.len());
-        match occurs(&script, until, observer, &mut budget) {
+        match occurs(&script, until, observer, &mut budget, slicer).await {
             Some(true) => return true,
             Some(false) => {}
             None => break,

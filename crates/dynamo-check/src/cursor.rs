@@ -8,6 +8,7 @@ use dynamo_sim::{Finding, Moment, Run, Script};
 
 use crate::checks::Checks;
 use crate::citations::Citations;
+pub use crate::citations::{CauseTest, Tested};
 
 /// Records between two checkpoints, at first. Judging them takes some 10 ms, which is the most that
 /// a seek waits for.
@@ -57,12 +58,16 @@ impl CheckCursor {
         self.citations.timeouts(&self.now.checks, at.time.min(run.known_until()).min(MAX_TIME))
     }
 
-    /// Tests the cause of one result at this moment by replay, for later calls of `findings`.
-    /// Returns false if all have been tested.
-    pub fn confirm(&mut self, run: &Run, at: Moment) -> bool {
+    /// The replays for one result at this moment. `None` if all have been tested.
+    pub fn next_test(&mut self, run: &Run, at: Moment) -> Option<CauseTest> {
         self.approach(run, at, usize::MAX);
         let now = at.time.min(run.known_until()).min(MAX_TIME);
-        self.citations.test_next(run, &self.now.checks, now).is_some()
+        self.citations.next_test(run, &self.now.checks, now)
+    }
+
+    /// Keeps what those replays have shown, for later calls of `findings`.
+    pub fn add(&mut self, tested: Tested) {
+        self.citations.add(tested);
     }
 
     /// Goes towards a moment, by so many records at most. Returns whether it is there.

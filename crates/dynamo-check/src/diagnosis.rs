@@ -16,11 +16,12 @@ use dynamo_analysis::causality::{ChainStep, Question, explain};
 use dynamo_core::id::Subject;
 use dynamo_core::ring::Replica;
 use dynamo_core::{Endpoint, NodeId, RequestId};
+use dynamo_sim::sliced::{Slicer, at_once};
 use dynamo_sim::trace::EventId;
 use dynamo_sim::{Run, View};
 
 use crate::audit::{Audit, Flag};
-use crate::causes::{Causes, Known, Source, source_of};
+use crate::causes::{Causes, Known, PHASE, STEP, Source, source_of};
 pub use cause::{Cause, Conflict};
 use symptom::Symptom;
 
@@ -42,6 +43,16 @@ pub struct Diagnosis {
 
 /// Answers a question about a run that the audit has followed.
 pub fn diagnose(run: &Run, audit: &Audit, question: &Question) -> Diagnosis {
+    at_once(async |slicer| diagnose_in_slices(run, audit, question, slicer).await)
+}
+
+/// The same as work that pauses.
+pub async fn diagnose_in_slices(
+    run: &Run,
+    audit: &Audit,
+    question: &Question,
+    slicer: &Slicer,
+) -> Diagnosis {
     let trace = run.trace();
     let (records, moment) = match question {
         Question::Event(id) => {
@@ -50,13 +61,20 @@ pub fn diagnose(run: &Run, audit: &Audit, question: &Question) -> Diagnosis {
         Question::Replica { at, .. } => (trace.count_until(*at), *at),
     };
     let mut known = Known::new(&run.script().setup);
-    trace.show(0, records, |id, record| known.see(id, record));
+    // Reading a record takes a fraction of the time that replaying it does.
+    let step = 3 * STEP;
+    for first in (0..records).step_by(step) {
+        if first > 0 {
+            slicer.pause(PHASE, 0, 1).await;
+        }
+        trace.show(first, records.min(first + step), |id, record| known.see(id, record));
+    }
     let view = &run.view_at(moment);
     let mut inquiry = Inquiry::new(run, audit, (view, &known), EventId(records as u32));
     let steps = explain(trace, question);
     steps.iter().for_each(|it| inquiry.blame(inquiry.source(it.id)));
     inquiry.examine(question);
-    inquiry.confirmed = Some(inquiry.test(moment));
+    inquiry.confirmed = Some(inquiry.test(moment, slicer).await);
     // The causes are found again, without the faults that turned out to be harmless.
     inquiry.causes.clear();
     inquiry.events.clear();

@@ -2,6 +2,7 @@
 
 use dynamo_core::Node;
 use dynamo_sim::script::MAX_TIME;
+use dynamo_sim::sliced::at_once;
 use dynamo_sim::{Finding, Moment, Run};
 
 use crate::checks::Checks;
@@ -24,7 +25,9 @@ impl Results {
     pub(crate) fn at_horizon(checks: &Checks, run: &Run, confirms: bool) -> Self {
         let now = run.script().horizon().min(run.known_until()).min(MAX_TIME);
         let mut citations = Citations::default();
-        while confirms && citations.test_next(run, checks, now).is_some() {}
+        while confirms && let Some(test) = citations.next_test(run, checks, now) {
+            citations.add(at_once(async |slicer| test.replay(slicer).await));
+        }
         let mut findings = citations.findings(checks, now);
         if let Some(truncation) = run.truncation() {
             truncation.qualify(&mut findings);

@@ -1,10 +1,14 @@
 //! An action that waits for its long work ends in the same state as one that is applied at once.
 
+use dynamo_analysis::causality::Question;
 use dynamo_analysis::overview::Mode;
 use dynamo_session::commands::what_if::WhatIf;
+use dynamo_session::selection::why::{self, Answer};
 use dynamo_session::session::{
-    Action, Author, Backlog, Branching, Clock, Jump, Navigate, Playback, Replaying, Select, Session,
+    Action, Author, Backlog, Branching, Clock, Explain, Jump, Navigate, Playback, Replaying,
+    Select, Session,
 };
+use dynamo_session::trace::findings::{Confirmation, Findings};
 use dynamo_session::trace::order::Way;
 use dynamo_session::trace::shared::without_waiting;
 use dynamo_sim::trace::EVENT_WORK;
@@ -103,6 +107,56 @@ fn actions_under_traffic_end_as_they_do_at_once() {
         command("slow n3 10"),
     ];
     assert!(compare(&opened(TRAFFIC), actions) >= 4);
+}
+
+/// A session after many stale reads, and the question about the last one.
+fn stale_reads() -> (Session, Question) {
+    let pair = |number: u32| {
+        let start = 100 * number + 10;
+        format!("at {start}ms c1 put k v{number} via n2\nwait 50ms\nc2 get k via n1\n")
+    };
+    let pairs: String = (0..100).map(pair).collect();
+    let text = format!("setup textbook r=1 w=1\nat 0s partition n1 from n2 n3 n4 n5\n{pairs}");
+    let session = opened(&text).reduce(Playback::Aim(seconds(11)));
+    let last = session.document.run.audit().flags().last().expect("a stale read").event;
+    (session, Question::Event(last))
+}
+
+#[test]
+fn why_waits_for_its_replays_and_gives_the_same_answer() {
+    let opening = |session: &Session| {
+        let why = why::open(&session.document.run, &session.selection).expect("an explanation");
+        let Answer::Story(story) = &why.answer else { panic!("no story") };
+        story.opening.clone()
+    };
+    let (session, question) = stale_reads();
+    let (sliced, steps) = in_slices(&session, Explain::Why(question).into());
+    assert!(steps > 10, "{steps}");
+    assert!(opening(&sliced).starts_with("The network was partitioned."), "{}", opening(&sliced));
+
+    let (session, question) = stale_reads();
+    assert_eq!(opening(&sliced), opening(&session.reduce(Explain::Why(question))));
+}
+
+#[test]
+fn the_run_plays_on_while_the_checks_replay_it() {
+    let (session, _) = stale_reads();
+    let (mut run, mut findings) = (session.document.run.clone(), Findings::default());
+    let view = run.get().view_at(session.playhead());
+    let mut pauses = 0;
+    loop {
+        while findings.at(&run, &view).is_none() {}
+        match findings.confirm(false) {
+            Confirmation::Idle => break,
+            Confirmation::Replaying => pauses += 1,
+            Confirmation::Found => {}
+        }
+        if pauses == 5 {
+            run = run.known_to(seconds(20).time);
+        }
+    }
+    assert!(pauses > 10, "{pauses}");
+    assert!(run.known_until() >= seconds(20).time);
 }
 
 #[test]

@@ -15,7 +15,7 @@ use dynamo_session::selection::panel::Panel;
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::selection::why::{self, Answer};
 use dynamo_session::session::{Explain, Playback, Select, Session};
-use dynamo_session::trace::findings::Findings;
+use dynamo_session::trace::findings::{Confirmation, Findings};
 use dynamo_session::trace::order::Way;
 
 use super::answers::{assert_says, explanation, question};
@@ -162,7 +162,7 @@ fn siblings_are_answered_at_once_and_name_a_fault_only_after_its_replay() {
 fn a_finding_opens_as_its_explanation_does() {
     let (session, mut findings) = (clicked(&STALE), Findings::default());
     let (run, view) = (&session.document.run, view(&session));
-    while findings.at(run, &view).is_none() || findings.confirm(false) {}
+    while findings.at(run, &view).is_none() || findings.confirm(false) != Confirmation::Idle {}
     let opening = findings.at(run, &view).expect("rows").remove(0).opening.expect("a sentence");
     assert_says(
         &opening,

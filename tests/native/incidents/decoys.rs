@@ -7,6 +7,7 @@ use dynamo_check::diagnosis::{Diagnosis, diagnose};
 use dynamo_check::findings;
 use dynamo_check::results::confirmed_findings;
 use dynamo_sim::randomness::Seed;
+use dynamo_sim::sliced::at_once;
 use dynamo_sim::trace::EventId;
 use dynamo_sim::{Moment, Run, TraceEvent};
 
@@ -207,12 +208,19 @@ fn beyond_the_budget_a_cause_is_only_possible() {
     assert_eq!((why.faults.len(), &why.faults), (2, &why.possible));
 }
 
+/// Tests the causes of all results at a moment, as the page does.
+pub(crate) fn confirm_all(cursor: &mut CheckCursor, run: &Run, at: Moment) {
+    while let Some(test) = cursor.next_test(run, at) {
+        cursor.add(at_once(async |slicer| test.replay(slicer).await));
+    }
+}
+
 #[test]
 fn a_cursor_replays_only_on_request_and_once_for_each_result() {
     let run = play(&format!("{RING} {WIPED}; at 1s wipe n3; until 3s"));
     let (mut cursor, end) = (CheckCursor::new(run.script()), Moment::end_of(run.known_until()));
     assert!(cursor.findings(&run, end).iter().all(|it| citation(it).is_none()));
-    while cursor.confirm(&run, end) {}
+    confirm_all(&mut cursor, &run, end);
     assert_eq!(cursor.findings(&run, end), confirmed_findings(&run));
-    assert!(!cursor.confirm(&run, run.previous_moment(end).expect("an event")));
+    assert!(cursor.next_test(&run, run.previous_moment(end).expect("an event")).is_none());
 }

@@ -167,7 +167,7 @@ const HAS_CONFIRMED_TIMEOUTS: u64 = 15_200_002;
 fn confirmed_timeouts(run: &Run) -> Option<String> {
     let end = Moment::end_of(run.script().horizon());
     let mut cursor = CheckCursor::new(run.script());
-    while cursor.confirm(run, end) {}
+    super::decoys::confirm_all(&mut cursor, run, end);
     cursor.confirmed_timeouts(run, end)
 }
 

@@ -4,13 +4,14 @@ use dynamo_analysis::causality::Question;
 use dynamo_explain::phrases::text::instant;
 use dynamo_session::session::Playback;
 use dynamo_session::shown::Shown;
-use dynamo_session::trace::findings::{ChecksVerdict, FindingRow, Findings};
+use dynamo_session::trace::findings::{ChecksVerdict, Confirmation, FindingRow, Findings};
 use dynamo_session::trace::problems;
 use dynamo_sim::script::stopped_clocks;
 use dynamo_sim::trace::EventId;
 use dynamo_sim::trace::timeouts::Warnings;
 
 use crate::kit::prelude::*;
+use crate::kit::slices::work_for_slice;
 use crate::kit::tag;
 use crate::kit::text::woven;
 use crate::parts::{time, why};
@@ -34,9 +35,18 @@ pub(crate) fn Checks(props: &PanelProps) -> Html {
     let timeouts =
         rows.as_ref().and_then(|_| findings.borrow().confirmed_timeouts(shown.view.moment));
     let store = dispatch.clone();
-    use_effect_with(reads, move |&reads| {
-        let parts = Interval::new(if reads { 0 } else { CONFIRM_EVERY }, move || {
-            if reads || findings.borrow_mut().confirm(store.session().player.is_playing()) {
+    let is_replaying = use_state_eq(|| false);
+    use_effect_with((reads, *is_replaying), move |&(reads, replays)| {
+        let parts = Interval::new(if reads || replays { 0 } else { CONFIRM_EVERY }, move || {
+            let mut done = Confirmation::Found;
+            if !reads {
+                work_for_slice(&mut || {
+                    done = findings.borrow_mut().confirm(store.session().player.is_playing());
+                    done == Confirmation::Replaying
+                });
+            }
+            is_replaying.set(done == Confirmation::Replaying);
+            if done == Confirmation::Found {
                 again.force_update();
             }
         });

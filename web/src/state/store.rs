@@ -7,17 +7,15 @@ use dynamo_session::session::{Action, Backlog, Reduced, Select, Session};
 use dynamo_session::storage::workspace::Workspace;
 use dynamo_session::trace::shared::without_waiting;
 use gloo_timers::callback::Interval;
-use js_sys::Date;
 use wasm_bindgen::prelude::*;
 use yew::functional::UseForceUpdateHandle;
 
 use crate::kit::prelude::*;
+use crate::kit::slices::work_for_slice;
 use crate::state::dialogs::{Dialogs, Open};
 use crate::state::surface::Surface;
 
-/// How long waiting actions are worked on before the page handles input, in milliseconds.
-const SLICE_MS: f64 = 25.0;
-/// How long they wait before their progress is shown, and again before it is updated.
+/// How long actions wait before their progress is shown, and again before it is updated.
 const PROGRESS_MS: u32 = 250;
 
 /// Changes the session and renders the page again. On a large run, an action may wait in the backlog.
@@ -99,12 +97,12 @@ impl Dispatch {
 
     /// Does one slice: an attempt at the first action, or else some of its long work.
     fn work_on_backlog(&self) {
-        let end = Date::now() + SLICE_MS;
         let mut waiting = self.waiting.borrow_mut();
-        let mut reduced = waiting.backlog.step(&self.session());
-        while !waiting.backlog.is_attempt_next() && Date::now() < end {
+        let mut reduced = None;
+        work_for_slice(&mut || {
             reduced = waiting.backlog.step(&self.session());
-        }
+            !waiting.backlog.is_attempt_next()
+        });
         drop(waiting);
         self.follow_backlog();
         if let Some((next, _)) = reduced {

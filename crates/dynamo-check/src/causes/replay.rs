@@ -14,9 +14,10 @@ use dynamo_sim::machine::MachineFault::{Clock, Free, Resume, Slow, Snapshot};
 use dynamo_sim::rate::Rate;
 use dynamo_sim::script::settings::Settings;
 use dynamo_sim::script::{Cut, LinkCommand, MessageFault, Setting};
+use dynamo_sim::sliced::Slicer;
 use dynamo_sim::trace::{EVENT_WORK, EventId, Record, Recorder};
 use dynamo_sim::world::{Progress, World};
-use dynamo_sim::{Command, Moment, Run, Script, Setup};
+use dynamo_sim::{Command, Moment, Script, Setup};
 
 use super::faults::Fault;
 use super::search::search;
@@ -29,6 +30,10 @@ pub(crate) const BUDGET: usize = 250_000;
 const WORK_PER_EVENT: u64 = 4 * EVENT_WORK;
 /// Starting a replay takes about as long as this many events.
 pub(crate) const START: usize = 200;
+/// The events between two pauses.
+pub(crate) const STEP: usize = 1_500;
+/// The name of this work while it goes on in slices.
+pub(crate) const PHASE: &str = "Finding the cause";
 /// A result that comes this much later in a replay has not gone away.
 pub(crate) const PATIENCE: Duration = Duration::seconds(10);
 
@@ -62,18 +67,17 @@ impl Causes {
         self.confirmed.contains(&fault) || self.possible.contains(&fault)
     }
 
-    /// Tests all faults up to the moment `at` of a result, in replays that end by `until`. `script`
-    /// has the same lines as the run's own.
-    pub(crate) fn find(
-        run: &Run,
+    /// Tests all faults in the `length` records up to a result, in replays that end by `until`.
+    /// `script` has the same lines as the run's own.
+    pub(crate) async fn find(
         script: &Script,
         known: &Known,
         proposed: &[Source],
-        (at, until): (Moment, Moment),
+        (length, until): (usize, Moment),
         observer: &mut dyn Observer,
+        slicer: &Slicer,
     ) -> Self {
         let faults = &known.faults;
-        let length = run.trace().count_until(at);
         let is_suspect = |index: &usize| {
             let it = &faults.all[*index];
             it.origin == *index && (it.event.0 as usize) < length && is_active(it, &script.setup)
@@ -88,11 +92,13 @@ impl Causes {
         suspects.extend(others);
 
         let (mut budget, mut confirmed) = (BUDGET, Vec::new());
-        let finished = search(&mut suspects, &mut confirmed, &mut |removed| {
+        let is_gone = async |removed: &[usize]| {
             budget = budget.checked_sub(START + script.lines.len()).filter(|it| *it >= length)?;
             let mut kept = all.iter().filter(|it| !removed.contains(it)).map(|it| &faults.all[*it]);
-            Some(!occurs(&with_only(&mut kept, script), until, observer, &mut budget)?)
-        });
+            let changed = with_only(&mut kept, script);
+            Some(!occurs(&changed, until, observer, &mut budget, slicer).await?)
+        };
+        let finished = search(&mut suspects, &mut confirmed, is_gone).await;
 
         suspects.retain(|it| finished.is_none() && is_proposed(it));
         confirmed.sort_unstable();
@@ -209,18 +215,25 @@ fn joiners(script: &Script) -> impl Iterator<Item = NodeId> {
 }
 
 /// Whether the result occurs in a run of this script. `None` if the budget runs out.
-pub(crate) fn occurs(
+pub(crate) async fn occurs(
     script: &Script,
     until: Moment,
     observer: &mut dyn Observer,
     budget: &mut usize,
+    slicer: &Slicer,
 ) -> Option<bool> {
     observer.begin(script);
     let before = *budget;
     let mut replay =
         Replay { known: Known::new(&script.setup), observer, until, budget, occurs: None };
     let mut world = World::new(script, &mut replay);
+    // Counting by the budget lets short replays add up to a step.
+    let mut steps_left = before / STEP;
     while replay.occurs.is_none() && *replay.budget > 0 {
+        if *replay.budget / STEP < steps_left {
+            steps_left = *replay.budget / STEP;
+            slicer.pause(PHASE, BUDGET - *replay.budget, BUDGET).await;
+        }
         let unpaid =
             (world.work() / WORK_PER_EVENT).saturating_sub((before - *replay.budget) as u64);
         *replay.budget = replay.budget.saturating_sub(unpaid as usize);

@@ -5,38 +5,37 @@
 //! removal of all other faults. One cause at the front takes two experiments, however many harmless
 //! faults follow.
 
-/// Whether the result is gone without these faults. `None` ends the search.
-type Experiment<'a> = &'a mut dyn FnMut(&[usize]) -> Option<bool>;
-
-/// Moves the causes among the suspects to `found`. `None` if the search ended early.
-pub(super) fn search(
+/// Moves the causes among the suspects to `found`. `is_gone` says whether the result is gone without
+/// some faults. If it returns `None`, the search ends early, and so returns `None`.
+pub(super) async fn search(
     suspects: &mut Vec<usize>,
     found: &mut Vec<usize>,
-    is_gone: Experiment,
+    mut is_gone: impl AsyncFnMut(&[usize]) -> Option<bool>,
 ) -> Option<()> {
     // The result survives the removal of these.
     let mut removed = Vec::new();
     let Some(&guess) = suspects.first() else { return Some(()) };
-    if is_gone(&[guess])? {
+    if is_gone(&[guess]).await? {
         found.push(suspects.remove(0));
     }
-    let mut is_gone =
-        |faults: &[usize]| if faults == [guess] { Some(false) } else { is_gone(faults) };
-    while !suspects.is_empty() && is_gone(&[&removed[..], suspects].concat())? {
+    let mut is_gone = async |faults: &[usize]| {
+        if faults == [guess] { Some(false) } else { is_gone(faults).await }
+    };
+    while !suspects.is_empty() && is_gone(&[&removed[..], suspects].concat()).await? {
         let (start, mut enough) = (removed.len(), suspects.len());
         loop {
             // The last fault of the shortest prefix that is enough makes the difference.
             let mut too_few = 0;
             while too_few + 1 < enough {
                 let count = (2 * too_few + 1).min(too_few.midpoint(enough));
-                match is_gone(&[&removed, &suspects[..count]].concat())? {
+                match is_gone(&[&removed, &suspects[..count]].concat()).await? {
                     true => enough = count,
                     false => too_few = count,
                 }
             }
             enough -= 1;
             removed.push(suspects[enough]);
-            if enough == 0 || is_gone(&removed)? {
+            if enough == 0 || is_gone(&removed).await? {
                 break;
             }
         }
@@ -50,6 +49,7 @@ pub(super) fn search(
 
 #[cfg(test)]
 mod tests {
+    use dynamo_sim::sliced::at_once;
 
     use super::*;
 
@@ -57,10 +57,11 @@ mod tests {
     /// number of experiments.
     fn causes(mask: u8, needed: u32) -> (Vec<usize>, usize) {
         let (mut found, mut experiments) = (Vec::new(), 0);
-        search(&mut (0..8).collect(), &mut found, &mut |removed| {
+        let is_gone = async |removed: &[usize]| {
             experiments += 1;
             Some(removed.iter().fold(mask, |left, it| left & !(1 << it)).count_ones() < needed)
-        });
+        };
+        at_once(async |_| search(&mut (0..8).collect(), &mut found, is_gone).await);
         found.sort_unstable();
         (found, experiments)
     }

@@ -3,6 +3,7 @@
 use dynamo_analysis::causality::{ChainRole, ChainStep};
 use dynamo_core::Fact;
 use dynamo_sim::script::Setting;
+use dynamo_sim::sliced::Slicer;
 use dynamo_sim::trace::EventId;
 use dynamo_sim::{Command, Moment, TraceEvent, reach};
 
@@ -11,7 +12,7 @@ use crate::causes::{Causes, Source, is_fault};
 
 impl Inquiry<'_> {
     /// Replays the run up to the result at this moment.
-    pub(super) fn test(&mut self, at: Moment) -> Causes {
+    pub(super) async fn test(&mut self, at: Moment, slicer: &Slicer) -> Causes {
         match &mut self.symptom {
             None => Causes::default(),
             // An ordinary event needs no replay, unless its history includes a fault.
@@ -22,7 +23,8 @@ impl Inquiry<'_> {
                 let until = symptom.patience().map_or(at, |it| Moment::end_of(at.time + it));
                 let mut script = self.run.script().clone();
                 reach::pin_entries(&mut script, self.run.trace(), self.view);
-                Causes::find(self.run, &script, self.known, &self.proposed, (at, until), symptom)
+                let span = (self.run.trace().count_until(at), until);
+                Causes::find(&script, self.known, &self.proposed, span, symptom, slicer).await
             }
         }
     }

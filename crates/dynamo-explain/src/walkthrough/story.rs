@@ -13,7 +13,7 @@ use dynamo_analysis::causality::Question;
 use dynamo_analysis::letters::Letters;
 use dynamo_analysis::replies;
 use dynamo_check::audit::{Audit, Flag};
-use dynamo_check::diagnosis::{Diagnosis, diagnose};
+use dynamo_check::diagnosis::Diagnosis;
 use dynamo_core::{Key, NodeId, RequestId, Store, Versions};
 use dynamo_sim::trace::EventId;
 use dynamo_sim::{Moment, Run, View, english};
@@ -52,18 +52,14 @@ pub struct Story {
 }
 
 impl Story {
-    /// The answer to a question, with the faults that replays confirm. `letters` has the versions of
-    /// the key in question, or else of the one in focus.
-    pub fn of(sources: &Sources<'_>, letters: &Letters, question: &Question) -> Story {
-        Story::new(sources, letters, question, true)
-    }
-
-    /// The same before its replays, and so without its faults.
-    pub fn draft(sources: &Sources<'_>, letters: &Letters, question: &Question) -> Story {
-        Story::new(sources, letters, question, false)
-    }
-
-    fn new(sources: &Sources<'_>, letters: &Letters, question: &Question, replays: bool) -> Story {
+    /// The answer to a question. An empty diagnosis gives a draft, which names no fault. `letters`
+    /// has the versions of the key in question, or else of the one in focus.
+    pub fn of(
+        sources: &Sources<'_>,
+        letters: &Letters,
+        question: &Question,
+        diagnosis: &Diagnosis,
+    ) -> Story {
         let Sources { run, audit, steps, start, .. } = *sources;
         let flag = sources::flag(audit, question);
         let focus = letters.key();
@@ -71,15 +67,11 @@ impl Story {
         let view = &run.view_at(moment.unwrap_or_default().max(start));
 
         let naming = Naming { view, style: Style::Nouns, focus };
-        let diagnosis = match replays {
-            true => diagnose(run, audit, question),
-            false => Diagnosis::default(),
-        };
         let notes = notes(run.trace(), view, &diagnosis.causes, &|put| naming.of_put(put));
-        let told = tell(run, &diagnosis, letters);
+        let told = tell(run, diagnosis, letters);
         let found = sources::result(run, question).map(|(_, found)| found).unwrap_or_default();
         let (opening, faults) = match (&flag, told.last()) {
-            (Some(flag), _) => opening::of_diagnosis(run.trace(), view, flag, &diagnosis),
+            (Some(flag), _) => opening::of_diagnosis(run.trace(), view, flag, diagnosis),
             _ if found.len() > 1 => (opening::of_siblings(view, audit, &found), Vec::new()),
             (None, outcome) => (outcome.map(|it| it.text.clone()).unwrap_or_default(), Vec::new()),
         };
@@ -96,7 +88,7 @@ impl Story {
             question,
             flag: flag.as_ref(),
             found: &found,
-            diagnosis: &diagnosis,
+            diagnosis,
             notes: &notes,
             told: &told,
             chips: key.map(|key| Chips::of(run.trace(), view, key)),

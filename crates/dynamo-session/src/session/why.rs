@@ -97,8 +97,8 @@ impl Session {
         if let Some(asked) = &mut self.selection_mut().why {
             asked.subject = WhySubject::Story(question.clone());
         }
-        let Some(selected) = draft.step() else { return };
         let Some(story) = self.current_answer() else { return };
+        let Some(selected) = draft.step() else { return };
         let index = story.steps().iter().rposition(|step| step.record == selected.record);
         match index {
             Some(index) if draft.asked.moment == self.playhead() => self.show_why_step(index),

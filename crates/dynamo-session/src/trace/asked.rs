@@ -1,7 +1,7 @@
 //! What a question of "Why?" is about.
 
 use dynamo_analysis::causality::Question;
-use dynamo_analysis::letters::Letters;
+use dynamo_check::diagnosis::Diagnosis;
 use dynamo_core::{ClientId, Key, RequestId};
 use dynamo_explain::walkthrough::sources::{Sources, flag, result};
 use dynamo_explain::walkthrough::{Story, Walkthrough};
@@ -36,18 +36,17 @@ impl SharedRun {
 
     /// The answer to a question, with the faults that replays confirm.
     pub fn story(&self, focus: Option<&Key>, question: &Question) -> Story {
-        let letters = self.letters_in(focus, question);
-        self.with_sources(|sources| Story::of(sources, &letters, question))
+        self.story_with(&self.diagnosis(question), focus, question)
     }
 
     /// The same before its replays, and so without its faults.
     pub(crate) fn story_draft(&self, focus: Option<&Key>, question: &Question) -> Story {
-        let letters = self.letters_in(focus, question);
-        self.with_sources(|sources| Story::draft(sources, &letters, question))
+        self.story_with(&Diagnosis::default(), focus, question)
     }
 
-    fn letters_in(&self, focus: Option<&Key>, question: &Question) -> Letters {
-        self.index().letters(key(self, question).as_ref().or(focus))
+    fn story_with(&self, diagnosis: &Diagnosis, focus: Option<&Key>, question: &Question) -> Story {
+        let letters = self.index().letters(key(self, question).as_ref().or(focus));
+        self.with_sources(|sources| Story::of(sources, &letters, question, diagnosis))
     }
 
     fn with_sources<T>(&self, explain: impl FnOnce(&Sources<'_>) -> T) -> T {

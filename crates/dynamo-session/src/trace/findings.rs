@@ -1,12 +1,14 @@
 //! The results of the checks up to a moment of the run.
 
+use std::task::Poll;
+
 use dynamo_analysis::causality::Question;
 use dynamo_check::audit::{Anomaly, Flag};
-use dynamo_check::cursor::CheckCursor;
-use dynamo_check::diagnosis::diagnose;
+use dynamo_check::cursor::{CheckCursor, Tested};
 use dynamo_core::NodeId;
 use dynamo_explain::phrases;
 use dynamo_explain::steps::explanation::opening;
+use dynamo_sim::sliced::Task;
 use dynamo_sim::trace::EventId;
 use dynamo_sim::{Finding, Moment, Setup, View, english};
 
@@ -89,10 +91,21 @@ pub struct Findings {
     cursor: Option<(SharedRun, CheckCursor)>,
     /// The moment of the shown results, until all their causes have been tested.
     untested: Option<Moment>,
-    /// The flagged events whose causes have been tested, with their sentences.
-    openings: Vec<(EventId, String)>,
-    /// A shown flag that is not among them.
-    unexplained: Option<Flag>,
+    /// The event of a shown flag that has no diagnosis yet.
+    unexplained: Option<EventId>,
+    /// The replays under way. Those of a diagnosis leave their result with the run.
+    replays: Option<Task<'static, Option<Tested>>>,
+}
+
+/// What a call of [`Findings::confirm`] has done.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Confirmation {
+    /// Nothing, because no cause is left to test, or the run is playing.
+    Idle,
+    /// A part of the replays for a cause.
+    Replaying,
+    /// The last part. The results have changed.
+    Found,
 }
 
 impl Findings {
@@ -135,10 +148,11 @@ impl Findings {
             _ => false,
         };
         let flag = run.audit().flags().iter().rfind(is_about)?.clone();
-        Some(match self.openings.iter().find(|(event, _)| *event == flag.event) {
-            Some((_, sentence)) => sentence.clone(),
-            None => opening::of_flag(view, self.unexplained.insert(flag), &[]),
-        })
+        let Some(diagnosis) = run.kept_diagnosis(&Question::Event(flag.event)) else {
+            self.unexplained = Some(flag.event);
+            return Some(opening::of_flag(view, &flag, &[]));
+        };
+        Some(opening::of_diagnosis(run.get().trace(), view, &flag, &diagnosis).0)
     }
 
     /// The longer timeouts that the results at this moment recommend, once they are read.
@@ -147,19 +161,31 @@ impl Findings {
         cursor.confirmed_timeouts(&run.get(), moment)
     }
 
-    /// Tests the cause of one shown result by replay, and returns whether there was one left. A long
-    /// run waits for a pause, because its replays would stall playback.
-    pub fn confirm(&mut self, is_playing: bool) -> bool {
-        let Some((run, cursor)) = &mut self.cursor else { return false };
+    /// Does a small part of the replays that test the causes of the shown results. A long run waits
+    /// for a pause, because its replays would slow playback down.
+    pub fn confirm(&mut self, is_playing: bool) -> Confirmation {
+        let Some((run, cursor)) = &mut self.cursor else { return Confirmation::Idle };
+        if let Some(replays) = &mut self.replays {
+            let Poll::Ready(tested) = replays.step() else { return Confirmation::Replaying };
+            self.replays = None;
+            if let Some(tested) = tested {
+                cursor.add(tested);
+            }
+            return Confirmation::Found;
+        }
         let moment = self.untested.take_if(|it| !is_playing || run.events_at(*it) < SLICE);
-        let Some(moment) = moment else { return false };
-        let Some(flag) = self.unexplained.take() else { return cursor.confirm(&run.get(), moment) };
-        let question = Question::Event(flag.event);
-        let diagnosis = diagnose(&run.get(), &run.audit(), &question);
-        let view = run.get().view_at(moment);
-        let (text, _) = opening::of_diagnosis(run.get().trace(), &view, &flag, &diagnosis);
-        self.openings.push((flag.event, text));
-        true
+        let Some(moment) = moment else { return Confirmation::Idle };
+        let run = run.clone();
+        self.replays = match self.unexplained.take() {
+            Some(event) => Some(Task::new(async move |slicer| {
+                run.diagnose(Question::Event(event), slicer).await;
+                None
+            })),
+            None => cursor
+                .next_test(&run.get(), moment)
+                .map(|test| Task::new(async |slicer| Some(test.replay(slicer).await))),
+        };
+        if self.replays.is_some() { Confirmation::Replaying } else { Confirmation::Idle }
     }
 }
 

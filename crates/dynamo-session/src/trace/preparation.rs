@@ -16,6 +16,8 @@ use dynamo_sim::trace::EVENT_WORK;
 
 /// The work of one attempt. It takes about twice as long as the response to a put.
 const SHARE: u64 = 10_000 * EVENT_WORK;
+/// The work between two pauses.
+pub(crate) const STEP: u64 = 1_500 * EVENT_WORK;
 /// Each attempt finishes some work for good. Should one not, an action still ends after this many.
 const MOST_ATTEMPTS: u32 = 40;
 
@@ -125,9 +127,14 @@ impl Preparation {
         }
         self.interrupted = Some((key, task));
         loop {
-            let value = self.step();
-            if value.is_some() || SPENT.get() >= self.limit {
-                return value;
+            let before = SPENT.get();
+            if let Some(value) = self.step() {
+                return Some(value);
+            }
+            // Work that does not count itself has done a step when it pauses.
+            SPENT.set(SPENT.get().max(before + STEP));
+            if SPENT.get() >= self.limit {
+                return None;
             }
         }
     }

@@ -1,5 +1,6 @@
 //! A run that all components share, with its index.
 
+mod diagnoses;
 mod playing;
 mod readings;
 mod revising;
@@ -24,6 +25,7 @@ use dynamo_sim::view::Labels;
 use dynamo_sim::{Command, Moment, Run, Script, Time, View};
 
 use crate::trace::index::{LogRow, RunIndex};
+use diagnoses::Diagnoses;
 pub(crate) use playing::AT_ONCE;
 pub use playing::without_waiting;
 use readings::Readings;
@@ -52,6 +54,7 @@ pub struct SharedRun {
     placement: Rc<RefCell<Placement>>,
     admission: Rc<RefCell<Admission>>,
     readings: Rc<RefCell<Readings>>,
+    diagnoses: Rc<RefCell<Diagnoses>>,
     /// The run before the last change, and the number of records that both have.
     origin: (Weak<RefCell<Run>>, usize),
 }
@@ -81,6 +84,7 @@ impl SharedRun {
             placement: Rc::default(),
             admission: Rc::default(),
             readings: Rc::default(),
+            diagnoses: Rc::default(),
             origin: Default::default(),
         }
     }

@@ -3,19 +3,15 @@
 use std::cell::RefCell;
 
 use dynamo_sim::sliced::{Phase, Task};
-use js_sys::Date;
 
 use super::ShareProps;
 use crate::adapters::address;
 use crate::adapters::pictures::{EXPORTS, Export, take_along};
 use crate::kit::prelude::*;
-use crate::kit::slices::use_slices;
+use crate::kit::slices::{use_slices, work_for_slice};
 use crate::kit::tag;
 use crate::platform::location::Form;
 use crate::state::store::{Dispatch, use_dispatch};
-
-/// How long an export works before the page handles input, in milliseconds.
-const SLICE_MS: f64 = 30.0;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct PicturesProps {
@@ -96,13 +92,14 @@ fn start(what: Export, share: &ShareProps, dispatch: &Dispatch) -> Job {
 fn advance(running: &RefCell<Option<Job>>) -> bool {
     // Its last step dispatches an action, so the cell must be free for a render.
     let Some(mut job) = running.take() else { return false };
-    let end = Date::now() + SLICE_MS;
-    while job.task.step().is_pending() {
-        if Date::now() >= end {
-            job.phase = Some(job.task.phase());
-            running.replace(Some(job));
-            break;
-        }
+    let mut is_pending = true;
+    work_for_slice(&mut || {
+        is_pending = job.task.step().is_pending();
+        is_pending
+    });
+    if is_pending {
+        job.phase = Some(job.task.phase());
+        running.replace(Some(job));
     }
     true
 }

@@ -11,7 +11,7 @@ use dynamo_sim::{Moment, Run, Script, Time};
 
 use super::SharedRun;
 use crate::trace::index::RunIndex;
-use crate::trace::preparation::{prepare, prepared, spend};
+use crate::trace::preparation::{STEP, prepare, prepared, spend};
 
 /// How far ahead a run with live traffic is simulated. More at once would stall playback.
 const LIVE_SLICE: Duration = Duration::seconds(1);
@@ -19,8 +19,6 @@ const LIVE_SLICE: Duration = Duration::seconds(1);
 pub(crate) const AT_ONCE: u64 = 200_000 * EVENT_WORK;
 /// The same where nothing can be shown meanwhile; see [`without_waiting`].
 const WITHOUT_WAITING: u64 = 20_000 * EVENT_WORK;
-/// The work between two pauses.
-const STEP: u64 = 1_500 * EVENT_WORK;
 /// After this much work at a stretch, the audit keeps up. It would be too long for the first render.
 const UNAUDITED: u64 = 3 * STEP;
 
