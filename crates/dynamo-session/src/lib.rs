@@ -62,6 +62,14 @@
 //! Every change ends in `Session::finish`, which brings these up to date. Its comments give the
 //! reasons for its order.
 //!
+//! # Long actions
+//!
+//! The page submits each action to a `Backlog` (`session/backlog.rs`), which makes an *attempt* to
+//! reduce it. An attempt that needs too much simulation is interrupted, and its session is dropped.
+//! The simulation goes on in slices, and the next attempt finds its result (`trace/preparation.rs`).
+//! The reducer must therefore change nothing outside the session that it returns, except to extend
+//! a run. `Loading` is for a run that is shown before it has been simulated to its end.
+//!
 //! # Folders
 //!
 //! Each imports only those above it, which `crates/xtask/tests/imports.rs` checks.
