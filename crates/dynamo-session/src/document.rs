@@ -34,7 +34,7 @@ use crate::course::exercise::Exercise;
 use crate::course::study::Study;
 use crate::document::activity::Activity;
 use crate::selection::why::Side;
-use crate::trace::shared::{AT_ONCE, SharedRun};
+use crate::trace::shared::{SharedRun, WORK_BEFORE_SHOWING};
 pub(crate) use comparison::Comparison;
 pub(crate) use edit::Edit;
 use labels::Labelling;
@@ -111,7 +111,11 @@ impl Deref for Document {
 /// The work that is simulated at once. A larger run stays partial, for the session to load in
 /// slices, unless a lesson or an example needs all of it.
 fn work_at_once(activity: &Activity) -> u64 {
-    if matches!(activity, Activity::Opened | Activity::Own) { AT_ONCE } else { u64::MAX }
+    if matches!(activity, Activity::Opened | Activity::Own) {
+        WORK_BEFORE_SHOWING
+    } else {
+        u64::MAX
+    }
 }
 
 impl Document {

@@ -221,7 +221,7 @@ impl Session {
         if action.is_control() {
             action = next.redirect_or_close_replay(action);
         }
-        let outcome = next.try_attempt(|next| next.apply(action));
+        let outcome = next.apply_or_roll_back(|next| next.apply(action));
         if preparation::is_interrupted() {
             return (next, outcome);
         }
@@ -311,11 +311,11 @@ impl Session {
 
     /// Applies a change completely, or reports why it fails and changes nothing.
     fn attempt(&mut self, change: impl FnOnce(&mut Session) -> Result<(), String>) {
-        _ = self.try_attempt(change);
+        _ = self.apply_or_roll_back(change);
     }
 
     /// The same, and returns that reason too.
-    fn try_attempt(
+    fn apply_or_roll_back(
         &mut self,
         change: impl FnOnce(&mut Session) -> Result<(), String>,
     ) -> Result<(), String> {

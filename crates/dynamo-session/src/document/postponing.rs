@@ -9,7 +9,7 @@ use itertools::Itertools;
 
 use super::{Document, Edit};
 use crate::trace::order::{self, Turn, next_millisecond};
-use crate::trace::preparation::prepared;
+use crate::trace::preparation::result_of_work;
 use crate::trace::shared::SharedRun;
 use crate::trace::stops;
 
@@ -134,7 +134,7 @@ impl Document {
             postponing.reflow(turns, after, slicer).await;
             postponing.delays
         };
-        let delays = prepared("postpone", self.tree.script(self.place), find);
+        let delays = result_of_work("postpone", self.tree.script(self.place), find);
         self.postpone(delays.unwrap_or_default())
     }
 

@@ -22,7 +22,7 @@ use super::rearrange::Rearranged;
 use super::{Document, Edit};
 use crate::commands::what_if::WhatIf;
 use crate::trace::order;
-use crate::trace::preparation::prepared;
+use crate::trace::preparation::result_of_work;
 use crate::trace::problems::refusals;
 use crate::trace::shared::SharedRun;
 pub(crate) use difference::{Difference, ReplayVerdict, latency};
@@ -93,7 +93,7 @@ impl Document {
         let both = runs.clone();
         let pair = async move |slicer: &Slicer| turns(&both, &is_left_out, slicer).await;
         let replayed = runs[1].get().script().clone();
-        let turns = prepared("pair", replayed, pair).unwrap_or_default();
+        let turns = result_of_work("pair", replayed, pair).unwrap_or_default();
         for (side, run) in runs.iter_mut().enumerate() {
             let end = turns.iter().map(|turn| turn.ends[side].time).max();
             *run = run.clone().known_to(end.unwrap_or(Time::ZERO));

@@ -36,7 +36,7 @@ impl SharedRun {
 
     /// The answer to a question, with the faults that replays confirm.
     pub fn story(&self, focus: Option<&Key>, question: &Question) -> Story {
-        self.story_with(&self.diagnosis(question), focus, question)
+        self.story_with(&self.find_diagnosis(question), focus, question)
     }
 
     /// The same before its replays, and so without its faults.

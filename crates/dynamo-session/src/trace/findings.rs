@@ -84,17 +84,26 @@ impl ChecksVerdict {
 
 /// How many records the checks read in one slice, so that the page stays responsive.
 const SLICE: usize = 4_000;
+/// A run with more records is replayed only during a pause, because playback would slow down.
+const SHORT_RUN: usize = 4_000;
 
 /// The checks of the shown run, and how far they have read.
 #[derive(Default)]
 pub struct Findings {
     cursor: Option<(SharedRun, CheckCursor)>,
-    /// The moment of the shown results, until all their causes have been tested.
+    /// The moment of the shown results. `at` sets it, and the start of a test takes it.
     untested: Option<Moment>,
     /// The event of a shown flag that has no diagnosis yet.
     unexplained: Option<EventId>,
-    /// The replays under way. Those of a diagnosis leave their result with the run.
-    replays: Option<Task<'static, Option<Tested>>>,
+    replays: Option<Task<'static, Replayed>>,
+}
+
+/// What replays have found.
+enum Replayed {
+    /// The diagnosis of a flag, which the run now has.
+    Diagnosis,
+    /// The cause of a check's result.
+    Cause(Box<Tested>),
 }
 
 /// What a call of [`Findings::confirm`] has done.
@@ -110,7 +119,7 @@ pub enum Confirmation {
 
 impl Findings {
     /// The results at a moment of a run, the worst first. `None` while there are records left to
-    /// read: each call reads one slice of them.
+    /// read: each call reads one slice of them. It also notes which causes `confirm` has to test.
     pub fn at(&mut self, run: &SharedRun, view: &View) -> Option<Vec<FindingRow>> {
         let moment = view.moment;
         let same = |(other, _): &(SharedRun, CheckCursor)| other.is_same_run(run);
@@ -119,9 +128,12 @@ impl Findings {
             *self = Findings { cursor: Some((run.clone(), cursor)), ..Findings::default() };
         }
         let (_, cursor) = self.cursor.as_mut()?;
-        let is_there = cursor.approach(&run.get(), moment, SLICE);
-        self.untested = is_there.then_some(moment);
-        let findings = is_there.then(|| cursor.findings(&run.get(), moment))?;
+        if !cursor.approach(&run.get(), moment, SLICE) {
+            self.untested = None;
+            return None;
+        }
+        self.untested = Some(moment);
+        let findings = cursor.findings(&run.get(), moment);
         self.unexplained = None;
         let mut rows = rows(&findings, &run.get().script().setup);
         // A violation is a bug of the protocol, which the story of a result does not explain.
@@ -161,31 +173,33 @@ impl Findings {
         cursor.confirmed_timeouts(&run.get(), moment)
     }
 
-    /// Does a small part of the replays that test the causes of the shown results. A long run waits
-    /// for a pause, because its replays would slow playback down.
+    /// Does a small part of the replays that test the causes of the shown results.
     pub fn confirm(&mut self, is_playing: bool) -> Confirmation {
-        let Some((run, cursor)) = &mut self.cursor else { return Confirmation::Idle };
-        if let Some(replays) = &mut self.replays {
-            let Poll::Ready(tested) = replays.step() else { return Confirmation::Replaying };
-            self.replays = None;
-            if let Some(tested) = tested {
-                cursor.add(tested);
-            }
-            return Confirmation::Found;
+        if self.replays.is_none() {
+            self.replays = self.next_replays(is_playing);
         }
-        let moment = self.untested.take_if(|it| !is_playing || run.events_at(*it) < SLICE);
-        let Some(moment) = moment else { return Confirmation::Idle };
-        let run = run.clone();
-        self.replays = match self.unexplained.take() {
-            Some(event) => Some(Task::new(async move |slicer| {
-                run.diagnose(Question::Event(event), slicer).await;
-                None
-            })),
-            None => cursor
-                .next_test(&run.get(), moment)
-                .map(|test| Task::new(async |slicer| Some(test.replay(slicer).await))),
-        };
-        if self.replays.is_some() { Confirmation::Replaying } else { Confirmation::Idle }
+        let Some(replays) = &mut self.replays else { return Confirmation::Idle };
+        let Poll::Ready(replayed) = replays.step() else { return Confirmation::Replaying };
+        self.replays = None;
+        if let (Replayed::Cause(tested), Some((_, cursor))) = (replayed, &mut self.cursor) {
+            cursor.add(*tested);
+        }
+        Confirmation::Found
+    }
+
+    fn next_replays(&mut self, is_playing: bool) -> Option<Task<'static, Replayed>> {
+        let (run, cursor) = self.cursor.as_mut()?;
+        let is_due = |moment: &mut Moment| !is_playing || run.events_at(*moment) < SHORT_RUN;
+        let moment = self.untested.take_if(is_due)?;
+        if let Some(event) = self.unexplained.take() {
+            let run = run.clone();
+            return Some(Task::new(async move |slicer| {
+                run.diagnose_and_keep(Question::Event(event), slicer).await;
+                Replayed::Diagnosis
+            }));
+        }
+        let test = cursor.next_test(&run.get(), moment)?;
+        Some(Task::new(async |slicer| Replayed::Cause(Box::new(test.replay(slicer).await))))
     }
 }
 

@@ -1,6 +1,6 @@
 //! Lets an action's long work go on in slices, although the reducer cannot pause.
 //!
-//! Work that grows with the run is an `async` closure that is passed to [`prepared`]. Usually it is
+//! Work that grows with the run is an `async` closure that is passed to [`result_of_work`]. Usually it is
 //! finished there. During an *attempt*, it is interrupted once the attempt has done its share of
 //! work. The reducer then ends early and its result is dropped. The interrupted work is finished in
 //! slices, and the next attempt at the same action finds its result, and all earlier ones.
@@ -18,7 +18,7 @@ use dynamo_sim::trace::EVENT_WORK;
 const SHARE: u64 = 10_000 * EVENT_WORK;
 /// The work between two pauses.
 pub(crate) const STEP: u64 = 1_500 * EVENT_WORK;
-/// Each attempt finishes some work for good. Should one not, an action still ends after this many.
+/// The last attempt has no limit, so an action ends even if the earlier ones keep nothing.
 const MOST_ATTEMPTS: u32 = 40;
 
 type Value = Rc<dyn Any>;
@@ -32,10 +32,18 @@ pub(crate) struct Preparation {
     attempts: u32,
     /// The work at which the running attempt ends; see [`spend`].
     limit: u64,
-    /// The results that the running attempt has asked for, and those that it has yet to.
-    used: Vec<(Key, Value)>,
-    unused: Vec<(Key, Value)>,
-    interrupted: Option<(Option<Key>, Task<'static, Value>)>,
+    /// The results that the running attempt has asked for.
+    handed_out: Vec<(Key, Value)>,
+    /// The other results of earlier attempts.
+    available: Vec<(Key, Value)>,
+    unfinished: Option<Unfinished>,
+}
+
+/// Work that has begun.
+struct Unfinished {
+    /// `None` if the work keeps its own result.
+    key: Option<Key>,
+    task: Task<'static, Value>,
 }
 
 // Any function of the reducer may simulate, so a parameter would have to pass through all of them.
@@ -55,7 +63,7 @@ pub(crate) fn is_interrupted() -> bool {
 }
 
 /// The result of work about a script, or `None` if the attempt has been interrupted.
-pub(crate) fn prepared<T: Clone + 'static>(
+pub(crate) fn result_of_work<T: Clone + 'static>(
     name: &'static str,
     script: Script,
     work: impl AsyncFnOnce(&Slicer) -> T + 'static,
@@ -64,8 +72,9 @@ pub(crate) fn prepared<T: Clone + 'static>(
     result_of(Some((name, script)), task)?.downcast_ref().cloned()
 }
 
-/// Does work that keeps its own result, as a run does.
-pub(crate) fn prepare(work: impl AsyncFnOnce(&Slicer) + 'static) {
+/// Does work that keeps its own result, as a run does. If the attempt is interrupted, the work is
+/// unfinished when this returns.
+pub(crate) fn do_work(work: impl AsyncFnOnce(&Slicer) + 'static) {
     let task = Task::new(async move |slicer| {
         work(slicer).await;
         Rc::new(()) as Value
@@ -74,7 +83,7 @@ pub(crate) fn prepare(work: impl AsyncFnOnce(&Slicer) + 'static) {
 }
 
 fn result_of(key: Option<Key>, task: Task<'static, Value>) -> Option<Value> {
-    // While the attempt is taken, work within this work is finished at once.
+    // Outside an attempt, or nested in other work, it runs to its end.
     let Some(mut attempt) = ATTEMPT.take() else { return Some(task.finish()) };
     let value = attempt.result_of(key, task);
     ATTEMPT.set(Some(attempt));
@@ -86,8 +95,9 @@ impl Preparation {
     pub(crate) fn attempt<T>(&mut self, reduce: impl FnOnce() -> T) -> Option<T> {
         self.attempts += 1;
         self.limit = if self.attempts < MOST_ATTEMPTS { SPENT.get() + SHARE } else { u64::MAX };
-        self.used.append(&mut self.unused);
-        self.unused = std::mem::take(&mut self.used);
+        // Every earlier result is available again, in its order.
+        self.handed_out.append(&mut self.available);
+        std::mem::swap(&mut self.handed_out, &mut self.available);
 
         ATTEMPT.set(Some(std::mem::take(self)));
         let result = reduce();
@@ -97,20 +107,19 @@ impl Preparation {
 
     /// Whether there is work to finish before the next attempt.
     pub(crate) fn is_interrupted(&self) -> bool {
-        self.interrupted.is_some()
+        self.unfinished.is_some()
     }
 
     /// How much of that work is done, in percent.
     pub(crate) fn percent(&self) -> u64 {
-        self.interrupted.as_ref().map_or(100, |(_, task)| task.phase().percent)
+        self.unfinished.as_ref().map_or(100, |work| work.task.phase().percent)
     }
 
     /// Does a small part of that work, and returns its result after the last one.
     pub(crate) fn step(&mut self) -> Option<Value> {
-        let (_, task) = self.interrupted.as_mut()?;
-        let Poll::Ready(value) = task.step() else { return None };
-        if let Some((Some(key), _)) = self.interrupted.take() {
-            self.used.push((key, value.clone()));
+        let Poll::Ready(value) = self.unfinished.as_mut()?.task.step() else { return None };
+        if let Some(key) = self.unfinished.take()?.key {
+            self.handed_out.push((key, value.clone()));
         }
         Some(value)
     }
@@ -120,12 +129,14 @@ impl Preparation {
             return None;
         }
         // Each result is given out once, so that two runs of one script stay two runs.
-        if let Some(index) = self.unused.iter().position(|(known, _)| Some(known) == key.as_ref()) {
-            let (key, value) = self.unused.remove(index);
-            self.used.push((key, value.clone()));
+        if let Some(index) =
+            self.available.iter().position(|(known, _)| Some(known) == key.as_ref())
+        {
+            let (key, value) = self.available.remove(index);
+            self.handed_out.push((key, value.clone()));
             return Some(value);
         }
-        self.interrupted = Some((key, task));
+        self.unfinished = Some(Unfinished { key, task });
         loop {
             let before = SPENT.get();
             if let Some(value) = self.step() {

@@ -26,7 +26,7 @@ use dynamo_sim::{Command, Moment, Run, Script, Time, View};
 
 use crate::trace::index::{LogRow, RunIndex};
 use diagnoses::Diagnoses;
-pub(crate) use playing::AT_ONCE;
+pub(crate) use playing::WORK_BEFORE_SHOWING;
 pub use playing::without_waiting;
 use readings::Readings;
 

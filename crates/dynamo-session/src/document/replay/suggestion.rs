@@ -14,7 +14,7 @@ use crate::commands::what_if::WhatIf;
 use crate::commands::what_if::choices::{Alternative, Choice, Conditions};
 use crate::document::Document;
 use crate::trace::asked;
-use crate::trace::shared::{AT_ONCE, SharedRun};
+use crate::trace::shared::{SharedRun, WORK_BEFORE_SHOWING};
 
 /// Longer runs take too long to be played several times while the user waits.
 pub(super) const MOST_RECORDS: u32 = 20_000;
@@ -51,7 +51,8 @@ impl Document {
         if !has_workload(&script) {
             return Some(self.replayed(premise).ok()?.outcomes());
         }
-        let replay = SharedRun::begin(premise.apply(&script).ok()?, Time::ZERO, AT_ONCE);
+        let replay =
+            SharedRun::begin(premise.apply(&script).ok()?, Time::ZERO, WORK_BEFORE_SHOWING);
         Some(Outcomes::at([self.run.clone(), replay], until))
     }
 }

@@ -7,7 +7,7 @@ use dynamo_check::diagnosis::{Diagnosis, diagnose_in_slices};
 use dynamo_sim::sliced::Slicer;
 
 use super::SharedRun;
-use crate::trace::preparation::prepare;
+use crate::trace::preparation::do_work;
 
 /// The questions that have been asked about a run, with their diagnoses.
 pub(super) type Diagnoses = Vec<(Question, Rc<Diagnosis>)>;
@@ -15,14 +15,14 @@ pub(super) type Diagnoses = Vec<(Question, Rc<Diagnosis>)>;
 impl SharedRun {
     /// The diagnosis of a question. It is empty if the attempt has been interrupted, or the run has
     /// yet to reach what is asked about.
-    pub(crate) fn diagnosis(&self, question: &Question) -> Rc<Diagnosis> {
+    pub(crate) fn find_diagnosis(&self, question: &Question) -> Rc<Diagnosis> {
         let is_reached = match question {
             Question::Event(id) => (id.0 as usize) < self.get().trace().len(),
             Question::Replica { at, .. } => !self.is_unloaded(*at),
         };
         if is_reached && self.kept_diagnosis(question).is_none() {
             let (run, question) = (self.clone(), question.clone());
-            prepare(async move |slicer| run.diagnose(question, slicer).await);
+            do_work(async move |slicer| run.diagnose_and_keep(question, slicer).await);
         }
         self.kept_diagnosis(question).unwrap_or_default()
     }
@@ -34,7 +34,7 @@ impl SharedRun {
     }
 
     /// Finds the diagnosis of a question, and keeps it.
-    pub(crate) async fn diagnose(&self, question: Question, slicer: &Slicer) {
+    pub(crate) async fn diagnose_and_keep(&self, question: Question, slicer: &Slicer) {
         // Copies leave the run free to play on during the pauses.
         let audit = self.audit().clone();
         let run = self.get().clone();

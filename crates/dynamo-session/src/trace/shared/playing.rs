@@ -11,16 +11,16 @@ use dynamo_sim::{Moment, Run, Script, Time};
 
 use super::SharedRun;
 use crate::trace::index::RunIndex;
-use crate::trace::preparation::{STEP, prepare, prepared, spend};
+use crate::trace::preparation::{STEP, do_work, result_of_work, spend};
 
 /// How far ahead a run with live traffic is simulated. More at once would stall playback.
 const LIVE_SLICE: Duration = Duration::seconds(1);
 /// The work that an action waits for. The rest of a larger run loads while that is shown.
-pub(crate) const AT_ONCE: u64 = 200_000 * EVENT_WORK;
+pub(crate) const WORK_BEFORE_SHOWING: u64 = 200_000 * EVENT_WORK;
 /// The same where nothing can be shown meanwhile; see [`without_waiting`].
-const WITHOUT_WAITING: u64 = 20_000 * EVENT_WORK;
+const HURRIED_WORK: u64 = 20_000 * EVENT_WORK;
 /// After this much work at a stretch, the audit keeps up. It would be too long for the first render.
-const UNAUDITED: u64 = 3 * STEP;
+const MOST_UNAUDITED_WORK: u64 = 3 * STEP;
 
 thread_local! {
     static IS_HURRIED: Cell<bool> = const { Cell::new(false) };
@@ -28,6 +28,7 @@ thread_local! {
 
 /// For a change that cannot be attempted twice, such as the start of the page. A run that it opens
 /// is simulated only a little, and loads the rest, including the moment that it is opened at.
+/// Lessons and examples, which need their whole run, are still simulated to the end.
 pub fn without_waiting<T>(change: impl FnOnce() -> T) -> T {
     IS_HURRIED.set(true);
     let result = change();
@@ -45,13 +46,14 @@ impl SharedRun {
     /// reaching the horizon takes more than this much work.
     pub(crate) fn begin(script: Script, time: Time, work: u64) -> Self {
         let own = script.clone();
-        let begun = prepared("begin", script.clone(), async |_| SharedRun::new(Run::begin(own)));
-        SharedRun::adopted(begun, script).played(time, work)
+        let begun =
+            result_of_work("begin", script.clone(), async |_| SharedRun::new(Run::begin(own)));
+        SharedRun::reused_or_placeholder(begun, script).load_for_opening(time, work)
     }
 
-    /// A prepared run of a script, as it was before an earlier attempt has changed its comments.
-    /// An interrupted attempt only needs something to go on with.
-    pub(super) fn adopted(prepared: Option<SharedRun>, script: Script) -> Self {
+    /// Resets the comments of a run that an earlier attempt may have changed. If the attempt has been
+    /// interrupted, there is no run, and an unplayed one stands in for it.
+    pub(super) fn reused_or_placeholder(prepared: Option<SharedRun>, script: Script) -> Self {
         match prepared {
             Some(run) => {
                 run.annotate(&script);
@@ -61,30 +63,32 @@ impl SharedRun {
         }
     }
 
-    pub(super) fn played(self, time: Time, work: u64) -> Self {
-        if IS_HURRIED.get() && work <= AT_ONCE {
-            return SharedRun { goal: time, ..self }.load_on(WITHOUT_WAITING);
+    /// Plays up to the horizon by about this much work at most, and from there on to a time.
+    pub(super) fn load_for_opening(self, time: Time, work: u64) -> Self {
+        let may_stay_partial = work <= WORK_BEFORE_SHOWING;
+        if IS_HURRIED.get() && may_stay_partial {
+            return SharedRun { goal: time, ..self }.load_on(HURRIED_WORK);
         }
         let run = self.load_on(work);
-        if run.is_partial() { run } else { run.towards(time, u64::MAX) }
+        if run.is_partial() { run } else { run.play_towards(time, u64::MAX) }
     }
 
     /// Plays on towards the end of loading, by about this much work at most.
     pub(crate) fn load_on(self, work: u64) -> Self {
         let end = self.end_of_loading();
-        self.towards(end, work)
+        self.play_towards(end, work)
     }
 
     fn end_of_loading(&self) -> Time {
         self.horizon().max(self.goal)
     }
 
-    /// Whether it has yet to be played up to its horizon, or to the time that it was opened at.
+    /// Whether it has yet to be played up to its horizon, or to the goal of a hurried opening.
     pub(crate) fn is_partial(&self) -> bool {
         self.known_until() < self.end_of_loading().min(self.limit())
     }
 
-    /// Whether a moment is in the part of such a run that has yet to be simulated.
+    /// Whether a moment is in the part of a partial run that has yet to be simulated.
     pub(crate) fn is_unloaded(&self, moment: Moment) -> bool {
         self.is_partial() && moment.time > self.known_until()
     }
@@ -98,10 +102,12 @@ impl SharedRun {
     }
 
     /// Plays on until `time` is known, and some seconds further, so that the index is not copied at
-    /// every frame. In longer runs that is more.
+    /// every frame. In longer runs that is more. It does nothing while the run is borrowed.
     pub fn known_to(self, time: Time) -> Self {
         let known = self.known_until();
-        let Ok(()) = self.run.try_borrow_mut().map(|mut run| run.tidy()) else { return self };
+        let Ok(mut run) = self.run.try_borrow_mut() else { return self.clone() };
+        run.tidy();
+        drop(run);
         if time <= known || self.index.full || known >= MAX_TIME {
             return self;
         }
@@ -110,20 +116,21 @@ impl SharedRun {
             false => Duration::micros((known.as_micros() / 4).max(2_000_000)),
         };
         self.readings.borrow_mut().save_if_due(&self.index, &self.health.borrow());
-        self.towards(time.min(MAX_TIME), u64::MAX).towards((time + slice).min(MAX_TIME), AT_ONCE)
+        self.play_towards(time.min(MAX_TIME), u64::MAX)
+            .play_towards((time + slice).min(MAX_TIME), WORK_BEFORE_SHOWING)
     }
 
     /// Plays on towards a time, by about this much work at most.
-    pub(crate) fn towards(mut self, time: Time, work: u64) -> Self {
-        let total = self.index.work.saturating_add(work);
+    pub(crate) fn play_towards(mut self, time: Time, budget: u64) -> Self {
+        let work_limit = self.index.work.saturating_add(budget);
         // An index that no other handle has is extended in place.
         self.index = Rc::default();
         let run = self.clone();
-        prepare(async move |slicer| {
+        do_work(async move |slicer| {
             let (first, work_before) = run.position();
-            while run.step_towards(time, total) {
-                let (reached, work) = run.position();
-                if work > work_before + UNAUDITED {
+            while run.step_towards(time, work_limit) {
+                let (reached, work_done) = run.position();
+                if work_done > work_before + MOST_UNAUDITED_WORK {
                     run.catch_up_audit();
                 }
                 let millis = |until: Time| (until.since(first).as_micros() / 1_000) as usize;
@@ -141,14 +148,14 @@ impl SharedRun {
     }
 
     /// Plays and reads a little, and returns whether more is left.
-    fn step_towards(&self, time: Time, total: u64) -> bool {
+    fn step_towards(&self, time: Time, work_limit: u64) -> bool {
         let is_left =
-            |index: &RunIndex| index.known_until < time && !index.full && index.work < total;
+            |index: &RunIndex| index.known_until < time && !index.full && index.work < work_limit;
         let mut index = self.newest_index.borrow_mut();
         if is_left(&index) {
             let mut run = self.run.borrow_mut();
             let before = run.work();
-            Rc::make_mut(&mut index).follow(&mut run, time, total.min(before + STEP));
+            Rc::make_mut(&mut index).follow(&mut run, time, work_limit.min(before + STEP));
             spend(run.work() - before);
         }
         is_left(&index)

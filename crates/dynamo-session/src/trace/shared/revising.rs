@@ -9,9 +9,9 @@ use dynamo_sim::trace::EVENT_WORK;
 use dynamo_sim::{Command, Moment, Run, Script, Time};
 
 use super::readings::{Reading, Readings};
-use super::{AT_ONCE, SharedRun};
+use super::{SharedRun, WORK_BEFORE_SHOWING};
 use crate::trace::index::RunIndex;
-use crate::trace::preparation::{prepared, spend};
+use crate::trace::preparation::{result_of_work, spend};
 
 /// The records that are read between two pauses.
 const STEP: usize = 2_000;
@@ -25,21 +25,22 @@ impl SharedRun {
         script.insert(at, command);
         let end = self.get().known_until().max(script.horizon());
         // The caller needs to know whether the command is accepted, however long that takes.
-        let given = self.resumed(script, Moment::end_of(end)).towards(at.time.min(end), u64::MAX);
-        given.towards(end, AT_ONCE)
+        let given =
+            self.resumed(script, Moment::end_of(end)).play_towards(at.time.min(end), u64::MAX);
+        given.play_towards(end, WORK_BEFORE_SHOWING)
     }
 
     /// Like [`SharedRun::begin`], but takes over what this run has in common with the script's.
     pub(crate) fn revised(&self, script: Script, time: Time, work: u64) -> Self {
         let end = Moment::end_of(time.max(script.horizon()));
-        self.resumed(script, end).played(time, work)
+        self.resumed(script, end).load_for_opening(time, work)
     }
 
     /// The run of a script, played and read up to where it parts from this one, or to `latest`.
     fn resumed(&self, script: Script, latest: Moment) -> Self {
         let (earlier, own) = (self.clone(), script.clone());
         let resume = async move |slicer: &Slicer| earlier.resume(own, latest, slicer).await;
-        SharedRun::adopted(prepared("resume", script.clone(), resume), script)
+        SharedRun::reused_or_placeholder(result_of_work("resume", script.clone(), resume), script)
     }
 
     async fn resume(&self, script: Script, latest: Moment, slicer: &Slicer) -> Self {
