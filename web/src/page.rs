@@ -5,6 +5,7 @@ mod card;
 mod clicker;
 mod desk;
 mod dialogs;
+mod editing;
 pub(crate) mod embed;
 mod figures;
 pub(crate) mod full;
@@ -56,6 +57,7 @@ pub(crate) fn App() -> Html {
     use_playback(session.player.is_playing() && is_seen, &dispatch);
     use_repeated(session.player.search().is_some(), Action::Clock(Clock::SearchOn), &dispatch);
     use_repeated(session.is_loading(), Action::Clock(Clock::LoadOn), &dispatch);
+    editing::use_current_editors(&dispatch);
     keyboard::use_keys(&dispatch, form);
     use_window_event("click", |click| _ = submit_on_click(click));
     history::use_history(&session, &dispatch);

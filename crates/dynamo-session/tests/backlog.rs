@@ -160,6 +160,33 @@ fn the_run_plays_on_while_the_checks_replay_it() {
 }
 
 #[test]
+fn a_command_does_not_follow_into_the_document_that_opens_before_it() {
+    let (session, mut backlog) = (Session::default(), Backlog::default());
+    let long: dynamo_sim::Script = format!("{TRAFFIC}\nuntil 20s").parse().expect("a script");
+    let open = Navigate::Open(Box::new(long.into()));
+    let together = vec![open.into(), Select::Mode(Mode::Gossip).into()];
+    assert!(backlog.submit_together(&session, together).is_none());
+    assert!(backlog.submit(&session, command("crash n2")).is_none());
+
+    let (session, _) = drained(&mut backlog, session);
+    assert!(script(&session).contains("workload") && !script(&session).contains("crash"));
+    assert_eq!(session.mode(), Mode::Gossip);
+}
+
+#[test]
+fn stop_and_close_both_end_a_replay_that_is_being_simulated() {
+    let replay = Replaying::Open(WhatIf::new(vec![("r", "3".into())]));
+    let session = stale_reads().0.reduce(replay);
+    let notice = Backlog::default().with_progress(&session).notice.clone().expect("a notice");
+    for end in [Action::Quiet(notice.number), Replaying::Close.into()] {
+        let mut backlog = Backlog::default();
+        assert!(backlog.submit(&session, Replaying::Simulate.into()).is_none());
+        let (ended, _) = backlog.submit(&session, end).expect("at once");
+        assert!(backlog.is_empty() && ended.replay().is_none());
+    }
+}
+
+#[test]
 fn no_step_simulates_much() {
     let (session, mut backlog) = (opened(TRAFFIC), Backlog::default());
     let work = || session.document.run.get().work();

@@ -9,6 +9,7 @@ use dynamo_session::host::figure;
 use dynamo_session::session::{Action, Clock, Hosting, Jump, Select, Session, Touring};
 use dynamo_session::storage::workspace::Workspace;
 use dynamo_session::tour::chapter::{free_play, tour_cluster};
+use dynamo_session::trace::shared::without_waiting;
 use dynamo_sim::Setup;
 
 use crate::adapters::{library, reload};
@@ -39,7 +40,10 @@ fn home() -> Option<Action> {
 pub(crate) fn session() -> (Session, Workspace) {
     let mut workspace = library::workspace();
     let session = match Form::of_the_address() {
-        Form::Page => reload::resumed(begun(free_play()), &mut workspace, with_address),
+        // A printout or an embed needs its moment at once, for its picture or for its host.
+        Form::Page => {
+            without_waiting(|| reload::resumed(begun(free_play()), &mut workspace, with_address))
+        }
         Form::Paper => with_address(begun(free_play())),
         Form::Embed => embedded(),
     };

@@ -97,14 +97,7 @@ impl Dynamo {
 
     /// The names of the branches; the run that was opened has none.
     pub fn branches(&self) -> Vec<String> {
-        self.page
-            .session()
-            .document
-            .tree
-            .branches()
-            .iter()
-            .map(|branch| branch.name.clone())
-            .collect()
+        self.session().document.tree.branches().iter().map(|branch| branch.name.clone()).collect()
     }
 
     /// Shows the branch of this name; without a name, the run that was opened.

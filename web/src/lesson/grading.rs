@@ -131,7 +131,7 @@ impl Grade {
         let is_preview = field(message, "preview").is_truthy();
         self.is_ungraded = is_preview || field(message, "ungraded").is_truthy();
         if is_first && is_preview {
-            dispatch.dispatch(Navigate::Preview);
+            dispatch.dispatch_now(Navigate::Preview);
         }
         let (assigned, session) = (self.assigned.as_mut()?, dispatch.session());
         let stored = text(field(message, "state")).and_then(|it| Results::read(&it, assigned));
@@ -156,9 +156,9 @@ impl Grade {
             }
         }
         self.stored = stored?;
-        dispatch.dispatch(Action::Restore(assigned.id.clone(), Box::new(self.stored.clone())));
+        dispatch.dispatch_now(Action::Restore(assigned.id.clone(), Box::new(self.stored.clone())));
         if resumes {
-            dispatch.dispatch(Action::Read(Reader::Turns(self.stored.step - 1)));
+            dispatch.dispatch_now(Action::Read(Reader::Turns(self.stored.step - 1)));
         }
         if !is_first {
             let merged = dispatch.session().results(assigned);

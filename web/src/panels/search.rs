@@ -273,8 +273,10 @@ fn open(found: Found, goal: Goal, dispatch: &Dispatch) {
     let pick = event.request.and_then(|request| PickName::new(&request.to_string()));
     let (moment, key) = (event.moment, Some(event.key));
     let bookmark = Some(Bookmark { moment, key, pick, eyes: None });
-    dispatch.dispatch(Navigate::Open(Box::new(Saved { bookmark, ..script.into() })));
-    // The way back from the explanation leads here, and not to the inspector of the request.
-    dispatch.dispatch(Select::Tool(Some(Tool::Risks)));
-    dispatch.dispatch(Explain::Why(Question::Event(event.id)));
+    dispatch.dispatch_together(vec![
+        Navigate::Open(Box::new(Saved { bookmark, ..script.into() })).into(),
+        // The way back from the explanation leads here, and not to the inspector of the request.
+        Select::Tool(Some(Tool::Risks)).into(),
+        Explain::Why(Question::Event(event.id)).into(),
+    ]);
 }

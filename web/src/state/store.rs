@@ -5,7 +5,6 @@ use std::rc::Rc;
 
 use dynamo_session::session::{Action, Backlog, Reduced, Select, Session};
 use dynamo_session::storage::workspace::Workspace;
-use dynamo_session::trace::shared::without_waiting;
 use gloo_timers::callback::Interval;
 use wasm_bindgen::prelude::*;
 use yew::functional::UseForceUpdateHandle;
@@ -55,19 +54,39 @@ impl Dispatch {
         self.catch_up();
     }
 
+    /// Applies actions of which the later ones are meant for the result of the earlier ones.
+    pub(crate) fn dispatch_together(&self, actions: Vec<Action>) {
+        let reduced = self.waiting.borrow_mut().backlog.submit_together(&self.session(), actions);
+        self.follow_backlog();
+        if let Some((next, _)) = reduced {
+            self.store_and_show(next);
+        }
+    }
+
+    /// Whether an action has yet to be applied.
+    pub(crate) fn is_waiting(&self) -> bool {
+        !self.waiting.borrow().backlog.is_empty()
+    }
+
+    /// Drops the waiting actions.
+    pub(crate) fn drop_waiting(&self) {
+        self.waiting.borrow_mut().backlog = Backlog::default();
+        self.follow_backlog();
+    }
+
     /// Applies all waiting actions, however long that takes.
     pub(crate) fn catch_up(&self) {
-        while !self.waiting.borrow().backlog.is_empty() {
+        while self.is_waiting() {
             self.work_on_backlog();
         }
     }
 
-    /// The same for a form, which shows why its action is refused. The session then stays as it is.
+    /// Submits the action of a form, and returns why it is refused. The session then stays as it is.
     /// An action that has to wait is refused by a notice instead.
     pub(crate) fn try_dispatch(&self, action: impl Into<Action>) -> Result<(), String> {
         if let Some((next, outcome)) = self.submit(action.into()) {
             outcome?;
-            self.show(next);
+            self.store_and_show(next);
         }
         Ok(())
     }
@@ -83,9 +102,9 @@ impl Dispatch {
             other => other,
         };
         if self.workspace().intercept(&session, &action) {
-            self.show(Session::clone(&session));
+            self.store_and_show(Session::clone(&session));
         } else if let Some((next, _)) = self.submit(action) {
-            self.show(next);
+            self.store_and_show(next);
         }
     }
 
@@ -97,7 +116,8 @@ impl Dispatch {
 
     /// Does one slice: an attempt at the first action, or else some of its long work.
     fn work_on_backlog(&self) {
-        let mut waiting = self.waiting.borrow_mut();
+        // A panic leaves it borrowed, and the timers running.
+        let Ok(mut waiting) = self.waiting.try_borrow_mut() else { return };
         let mut reduced = None;
         work_for_slice(&mut || {
             reduced = waiting.backlog.step(&self.session());
@@ -106,7 +126,7 @@ impl Dispatch {
         drop(waiting);
         self.follow_backlog();
         if let Some((next, _)) = reduced {
-            self.show(next);
+            self.store_and_show(next);
         }
     }
 
@@ -120,13 +140,18 @@ impl Dispatch {
                 self.page.force_update();
             }
         } else if waiting.timers.is_none() {
-            let (worker, page) = (self.clone(), self.clone());
-            let show_progress = move || {
-                page.waiting.borrow_mut().is_progress_shown = true;
-                page.page.force_update();
-            };
+            let (worker, reporter) = (self.clone(), self.clone());
             let slices = Interval::new(0, move || worker.work_on_backlog());
-            waiting.timers = Some([slices, Interval::new(PROGRESS_MS, show_progress)]);
+            let progress = Interval::new(PROGRESS_MS, move || reporter.show_progress());
+            waiting.timers = Some([slices, progress]);
+        }
+    }
+
+    fn show_progress(&self) {
+        if let Ok(mut waiting) = self.waiting.try_borrow_mut() {
+            waiting.is_progress_shown = true;
+            drop(waiting);
+            self.page.force_update();
         }
     }
 
@@ -159,13 +184,12 @@ impl Dispatch {
     pub(crate) fn replace(&self, next: Session) {
         // The waiting actions were meant for the document that is being left.
         if next.handle() != self.session().handle() {
-            self.waiting.borrow_mut().backlog = Backlog::default();
-            self.follow_backlog();
+            self.drop_waiting();
         }
-        self.show(next);
+        self.store_and_show(next);
     }
 
-    fn show(&self, next: Session) {
+    fn store_and_show(&self, next: Session) {
         let next = self.workspace().commit(next);
         *self.session.borrow_mut() = Rc::new(next);
         self.page.force_update();
@@ -205,7 +229,7 @@ impl Dispatch {
 pub(crate) fn use_session(first: fn() -> (Session, Workspace)) -> (Rc<Session>, Dispatch) {
     let page = use_force_update();
     let dispatch = use_memo((), |()| {
-        let (session, workspace) = without_waiting(first);
+        let (session, workspace) = first();
         Dispatch {
             session: Rc::new(Rc::new(session).into()),
             workspace: Rc::new(workspace.into()),

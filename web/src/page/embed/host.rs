@@ -49,6 +49,7 @@ fn set(
     mode: &RefCell<Option<Topic>>,
     asked: &JsValue,
 ) {
+    dispatch.catch_up();
     let follow = |name: &str, expected: &str, apply: &dyn Fn(JsValue) -> Option<()>| {
         let value = field(asked, name);
         if !value.is_undefined() && !value.is_null() && apply(value).is_none() {

@@ -154,6 +154,8 @@ impl Remote {
     }
 
     fn receive(&self, message: &JsValue) {
+        // What the reader has asked for comes first.
+        self.dispatch.catch_up();
         match field(message, "subject").as_string().as_deref() {
             Some("dynamo.act") => self.act(&field(message, "line").as_string().unwrap_or_default()),
             Some("dynamo.queue") => self.enqueue(field(message, "id"), &field(message, "lines")),

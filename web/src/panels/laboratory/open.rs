@@ -45,6 +45,6 @@ pub(crate) fn open(run: &str, example: SampleRun, title: &str, dispatch: &Dispat
     });
     // Nothing is selected, so that closing the explanation returns to the laboratory.
     let bookmark = Some(Bookmark { moment: record.moment, key, pick: None, eyes: None });
-    dispatch.dispatch(Navigate::Open(Box::new(Saved { bookmark, ..script.into() })));
-    dispatch.dispatch(Explain::Why(Question::Event(event)));
+    let open = Navigate::Open(Box::new(Saved { bookmark, ..script.into() }));
+    dispatch.dispatch_together(vec![open.into(), Explain::Why(Question::Event(event)).into()]);
 }

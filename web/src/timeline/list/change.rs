@@ -51,7 +51,8 @@ fn use_commands_field(props: &ChangeProps) -> (Html, bool) {
         let (dispatch, on_change) = (dispatch.clone(), on_change.clone());
         let (draft, setup) = (draft.clone(), setup.clone());
         Callback::from(move |()| {
-            if !is_unapplied {
+            // A waiting action may be this edit, or may move its step. The document keeps the text.
+            if !is_unapplied || dispatch.is_waiting() {
                 return;
             }
             let commands = draft.read(&setup);

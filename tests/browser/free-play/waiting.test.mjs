@@ -1,0 +1,63 @@
+// A long action shows its progress while it waits, and can be stopped.
+import assert from "node:assert/strict";
+import { journey } from "../helpers/journey.mjs";
+import { answer, button, card, notice, seek, text, tool } from "../helpers/page.mjs";
+
+// Each get asks a replica that no put reaches.
+const pairs = Array.from({ length: 400 }, (_, index) => [
+  `at ${index * 100 + 10}ms c1 put basket v${index} via n2`,
+  `at ${index * 100 + 60}ms c2 get basket via n1`,
+]);
+const STALE_READS = ["setup textbook r=1 w=1", "at 0s partition n1 from n2 n3 n4 n5", ...pairs.flat()].join("\n");
+
+async function openStaleReads(page) {
+  await page.evaluate((script) => dynamo.open(script), STALE_READS);
+  await seek(page, 40_100_000);
+}
+
+// Timers without a delay do the slices, so the work waits while they are held.
+const holdSlices = (page) => page.evaluate(() => {
+  const repeat = globalThis.setInterval;
+  globalThis.areSlicesHeld = true;
+  globalThis.setInterval = (slice, delay) => repeat(() => (delay === 0 && globalThis.areSlicesHeld ? undefined : slice()), delay);
+});
+const releaseSlices = (page) => page.evaluate(() => { globalThis.areSlicesHeld = false; });
+
+journey("Stop drops a waiting action and those behind it, and the action can be given again", async ({ page }) => {
+  await openStaleReads(page);
+  const before = await text(page);
+  const why = answer(page).getByRole("button", { name: /^Why\?/ });
+  await holdSlices(page);
+  await why.click();
+  await notice(page).getByRole("progressbar").waitFor();
+  await button(page, "Put").click();
+  await notice(page).getByRole("button", { name: "Stop" }).press("Enter");
+  await notice(page).waitFor({ state: "detached" });
+  await releaseSlices(page);
+  assert.equal(await text(page), before);
+  assert.equal(await card(page).count(), 0);
+
+  await why.click();
+  await card(page).getByText(/^The network was partitioned\./).waitFor();
+  await notice(page).waitFor({ state: "detached" });
+});
+
+journey("what is typed while a step is being moved stays with that step", async ({ page }) => {
+  await openStaleReads(page);
+  await button(page, "Share").click();
+  await button(page.getByRole("dialog"), "Edit steps").click();
+  await seek(page, 0);
+  await page.locator(".step-row").nth(1).click();
+  await holdSlices(page);
+  await button(page, "Move down").click();
+  await notice(page).getByRole("progressbar").waitFor();
+  await page.getByRole("textbox", { name: "Caption" }).pressSequentially("Moved");
+  await releaseSlices(page);
+  assert.match(await text(page), /c2\S* get basket via n1\n#[^\n]*Moved\n[^\n]*put basket "?v0/);
+});
+
+journey("Checks names the cause of a stale read in a long run", async ({ page }) => {
+  await openStaleReads(page);
+  await tool(page, "Checks");
+  await page.locator(".findings").getByText(/^The network was partitioned\./).first().waitFor();
+});
