@@ -96,7 +96,7 @@ impl Page {
         };
         let Range { start, end } = self.rows;
         html! {
-            <div class="pager" role="group" aria-label="Pages">
+            <div class="paging" role="group" aria-label="Pages">
                 <p ref={self.pager.heading.clone()} tabindex="-1" data-say="text">{ format!("{name} {}–{end} of {}", start + 1, self.count) }</p>
                 { button("Previous", start.checked_sub(1)) }
                 { button("Next", self.next_row()) }
@@ -114,7 +114,7 @@ impl Page {
             }
             pager.turn_to(row);
         };
-        html! { <div class="pager">{ tag::button("button is-small", "Next page", onclick) }</div> }
+        html! { <div class="paging">{ tag::button("button is-small", "Next page", onclick) }</div> }
     }
 
     fn next_row(&self) -> Option<usize> {
