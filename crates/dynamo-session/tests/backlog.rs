@@ -115,9 +115,9 @@ fn stale_reads() -> (Session, Question) {
         let start = 100 * number + 10;
         format!("at {start}ms c1 put k v{number} via n2\nwait 50ms\nc2 get k via n1\n")
     };
-    let pairs: String = (0..100).map(pair).collect();
+    let pairs: String = (0..400).map(pair).collect();
     let text = format!("setup textbook r=1 w=1\nat 0s partition n1 from n2 n3 n4 n5\n{pairs}");
-    let session = opened(&text).reduce(Playback::Aim(seconds(11)));
+    let session = opened(&text).reduce(Playback::Aim(seconds(41)));
     let last = session.document.run.audit().flags().last().expect("a stale read").event;
     (session, Question::Event(last))
 }
@@ -152,11 +152,11 @@ fn the_run_plays_on_while_the_checks_replay_it() {
             Confirmation::Found => {}
         }
         if pauses == 5 {
-            run = run.known_to(seconds(20).time);
+            run = run.known_to(seconds(60).time);
         }
     }
     assert!(pauses > 10, "{pauses}");
-    assert!(run.known_until() >= seconds(20).time);
+    assert!(run.known_until() >= seconds(60).time);
 }
 
 #[test]
