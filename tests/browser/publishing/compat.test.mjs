@@ -20,7 +20,7 @@ const oldest = (name) => Math.min(...browserslist(QUERY).filter((it) => it.start
 // A browser that ignores these shows the same content, less polished. Anything else that is newer
 // belongs in an `@supports` block, beside its fallback.
 const OPTIONAL = {
-  ignoreAtRules: ["page"],
+  ignoreAtRules: ["page", "property"],
   ignoreSelectors: ["active-view-transition", "view-transition"],
   ignoreProperties: Object.fromEntries([
     "accent-color", "break-after", "forced-color-adjust", "paint-order", "print-color-adjust", "resize",
