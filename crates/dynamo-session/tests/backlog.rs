@@ -90,6 +90,20 @@ fn edits_of_many_steps_end_as_they_do_at_once() {
     }
 }
 
+#[test]
+fn edits_of_a_small_run_do_not_wait() {
+    let session =
+        opened("setup nodes=5\nat 1s c1 put basket milk\nat 2s crash n3\nat 3s restart n3");
+    let change = |line: &str| Author::Commands(1, vec![line.parse().expect("a command")]).into();
+    let actions = vec![
+        change("crash n9"),
+        change("crash n2"),
+        Author::Move(1, Way::Back).into(),
+        Action::Undo,
+    ];
+    assert_eq!(compare(&session, actions), 0);
+}
+
 fn seconds(count: u64) -> Moment {
     Moment::at(Time(count * 1_000_000))
 }

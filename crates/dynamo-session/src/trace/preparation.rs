@@ -138,14 +138,9 @@ impl Preparation {
         }
         self.unfinished = Some(Unfinished { key, task });
         loop {
-            let before = SPENT.get();
-            if let Some(value) = self.step() {
-                return Some(value);
-            }
-            // Work that does not count itself has done a step when it pauses.
-            SPENT.set(SPENT.get().max(before + STEP));
-            if SPENT.get() >= self.limit {
-                return None;
+            let value = self.step();
+            if value.is_some() || SPENT.get() >= self.limit {
+                return value;
             }
         }
     }

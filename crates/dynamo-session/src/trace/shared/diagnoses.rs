@@ -1,13 +1,14 @@
 //! The causes of results. Their replays can take seconds, so they pause, and are kept with the run.
 
 use std::rc::Rc;
+use std::task::Poll;
 
 use dynamo_analysis::causality::Question;
 use dynamo_check::diagnosis::{Diagnosis, diagnose_in_slices};
-use dynamo_sim::sliced::Slicer;
+use dynamo_sim::sliced::{Phase, Slicer, Task};
 
 use super::SharedRun;
-use crate::trace::preparation::do_work;
+use crate::trace::preparation::{STEP, do_work, spend};
 
 /// The questions that have been asked about a run, with their diagnoses.
 pub(super) type Diagnoses = Vec<(Question, Rc<Diagnosis>)>;
@@ -38,7 +39,17 @@ impl SharedRun {
         // Copies leave the run free to play on during the pauses.
         let audit = self.audit().clone();
         let run = self.get().clone();
-        let diagnosis = diagnose_in_slices(&run, &audit, &question, slicer).await;
-        self.diagnoses.borrow_mut().push((question, Rc::new(diagnosis)));
+        let mut replays =
+            Task::new(async |own| diagnose_in_slices(&run, &audit, &question, own).await);
+        let diagnosis = loop {
+            if let Poll::Ready(diagnosis) = replays.step() {
+                break diagnosis;
+            }
+            // The checks know nothing of attempts, so their work is counted here.
+            spend(STEP);
+            let Phase { name, percent } = replays.phase();
+            slicer.pause(name, percent as usize, 100).await;
+        };
+        self.diagnoses.borrow_mut().push((question.clone(), Rc::new(diagnosis)));
     }
 }
