@@ -51,7 +51,13 @@ pub(super) fn Pictures(PicturesProps { share, has_logs, fragment }: &PicturesPro
             render.force_update();
         });
         let disabled = progress.is_some() && !is_running;
-        html! { <button type="button" class="button" {disabled} {onclick}>{ if is_running { "Stop" } else { name } }</button> }
+        // The name keeps its room, so that Stop stays under the pointer.
+        html! {
+            <button type="button" class="button export" {disabled} {onclick}>
+                <span aria-hidden={is_running.then_some("true")}>{ name }</span>
+                if is_running { <span>{ "Stop" }</span> }
+            </button>
+        }
     };
     let looks_ahead =
         |what: &Export| matches!(what, Export::Poster | Export::Transcript | Export::ShiViz);
@@ -68,7 +74,7 @@ pub(super) fn Pictures(PicturesProps { share, has_logs, fragment }: &PicturesPro
                 }
             </div>
             if let Some((_, Phase { name, percent })) = progress {
-                <div class="search">
+                <div class="export-progress">
                     <progress max="100" value={percent.to_string()} aria-label={name} />
                     { tag::hint(format!("{name}. Keep this dialog open.")) }
                 </div>
