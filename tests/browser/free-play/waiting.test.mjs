@@ -51,9 +51,10 @@ journey("what is typed while a step is being moved stays with that step", async 
   await holdSlices(page);
   await button(page, "Move down").click();
   await notice(page).getByRole("progressbar").waitFor();
-  await page.getByRole("textbox", { name: "Caption" }).pressSequentially("Moved");
+  await page.getByRole("textbox", { name: "Caption" }).click();
+  await page.keyboard.type("Moved on");
   await releaseSlices(page);
-  assert.match(await text(page), /c2\S* get basket via n1\n#[^\n]*Moved\n[^\n]*put basket "?v0/);
+  assert.match(await text(page), /c2\S* get basket via n1\n#[^\n]*Moved on\n[^\n]*put basket "?v0/);
 });
 
 journey("Checks names the cause of a stale read in a long run", async ({ page }) => {

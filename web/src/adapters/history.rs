@@ -230,7 +230,9 @@ pub(crate) fn use_history(session: &Rc<Session>, dispatch: &Dispatch) {
     use_window_event("popstate", move |_| {
         let destination = history.borrow_mut().arrive(&dispatch.session());
         let Some(Destination { session, has_dialog }) = destination else { return };
-        dispatch.drop_waiting();
+        if history.borrow().arrival == Some(Arrival::OtherPlace) {
+            dispatch.drop_waiting();
+        }
         dispatch.replace(session);
         let dialog = dispatch.dialogs().last_closed();
         match dialog {

@@ -4,30 +4,49 @@
 //! whole text. Behind a waiting action, that could hit another step or undo what was typed. So the
 //! waiting actions are applied and rendered before an editor gets any input.
 
-use gloo_events::{EventListener, EventListenerOptions};
+use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
 use gloo_utils::window;
+use web_sys::{Element, Event};
 
 use crate::kit::fields::is_within;
+use crate::kit::hooks::focus_first;
 use crate::kit::prelude::*;
-use crate::kit::scheduler::flush_soon;
+use crate::kit::scheduler::flush;
 use crate::state::store::Dispatch;
 
 const EDITORS: &str = ".steps, .branches, .merge, dialog";
 
-/// Applies the waiting actions before each click or key in an editor.
+/// Applies the waiting actions before each press or key in an editor.
 #[hook]
 pub(super) fn use_current_editors(dispatch: &Dispatch) {
     use_effect_with(dispatch.clone(), |dispatch| {
-        let listeners = ["click", "keydown", "beforeinput"].map(|kind| {
-            let (dispatch, first) =
-                (dispatch.clone(), EventListenerOptions::run_in_capture_phase());
+        let listeners = ["mousedown", "click", "keydown", "beforeinput"].map(|kind| {
+            let (dispatch, first) = (
+                dispatch.clone(),
+                EventListenerOptions { phase: EventListenerPhase::Capture, passive: false },
+            );
             EventListener::new_with_options(&window(), kind, first, move |event| {
-                if dispatch.is_waiting() && is_within(event, EDITORS) {
-                    dispatch.catch_up();
-                    flush_soon();
+                // A script's event can come during a render, which must not be entered again.
+                if dispatch.is_waiting() && event.is_trusted() && is_within(event, EDITORS) {
+                    catch_up_before(event, &dispatch);
                 }
             })
         });
         move || drop(listeners)
     });
+}
+
+fn catch_up_before(event: &Event, dispatch: &Dispatch) {
+    dispatch.catch_up();
+    flush();
+    // A field that has moved with its step is a new element. It gets the keys that follow.
+    let replaced = event.target_dyn_into::<Element>().filter(|target| !target.is_connected());
+    let id = replaced.map(|field| field.id()).unwrap_or_default();
+    // Its ID has the step's number, and ends with its purpose.
+    if let Some((_, purpose)) = id.rsplit_once('-')
+        && focus_first(&format!(".step.is-open [id$='-{purpose}']"))
+        && event.type_() == "mousedown"
+    {
+        event.prevent_default();
+    }
 }

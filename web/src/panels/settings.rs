@@ -92,9 +92,9 @@ fn submit(how: Use, draft: &Draft, dispatch: &Dispatch, members: usize) -> Optio
     }
     if !commands.is_empty() {
         dispatch.dispatch(Action::InTurn(UserInput::Settings(commands)));
-        // What was typed stays if the change is refused, or can still be stopped.
+        // The notice says why, and what was typed stays.
         let is_refused = dispatch.session().notice.as_ref().is_some_and(|it| it.is_error);
-        if is_refused || dispatch.is_waiting() {
+        if is_refused && !dispatch.is_waiting() {
             return None;
         }
     }

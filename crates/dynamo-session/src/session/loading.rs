@@ -132,7 +132,8 @@ impl Session {
         }
     }
 
-    /// After an action, loads the runs that are shown now. The progress replaces no other notice.
+    /// After an action, loads the runs that are shown now. The progress replaces no other notice,
+    /// unless the page would look empty without it.
     pub(super) fn follow_loading(&mut self, before: &Session) {
         let run = self.document.run.clone();
         self.pending.loading.0.take_if(|job| !job.run.is_same_run(&run));
@@ -147,7 +148,10 @@ impl Session {
         if !self.is_loading() && has_new_run && self.document.partial_run().is_some() {
             self.begin_loading(None, None);
         }
-        if self.notice.as_ref().is_none_or(|notice| notice.percent.is_some()) {
+        let is_awaiting = self.is_awaiting_moment();
+        let gives_way =
+            |notice: &Notice| notice.percent.is_some() || is_awaiting && !notice.is_error;
+        if self.notice.as_ref().is_none_or(gives_way) {
             self.parts.notice = self.pending.loading.notice(&self.document);
         }
     }

@@ -8,6 +8,7 @@ use dynamo_session::session::{Action, Author, Session};
 use yew::prelude::*;
 
 use crate::kit::fields::on_type;
+use crate::kit::hooks::find;
 use crate::state::store::Dispatch;
 
 /// The length from which a field shows its limit.
@@ -54,8 +55,14 @@ impl Fields {
         Fields { limit: 1_000, ..self.clone() }
     }
 
+    /// Where the focus goes, once the press has had its effect. It stays in a field to which the user
+    /// has gone meanwhile.
     pub(crate) fn take_focus(&self) -> Option<&'static str> {
-        self.due.take().filter(|it| !it.is_empty())
+        if self.dispatch.is_waiting() {
+            return None;
+        }
+        let due = self.due.take().filter(|it| !it.is_empty())?;
+        find(":is(input, textarea):focus:not(.steps *)").is_none().then_some(due)
     }
 
     pub(crate) fn apply(&self, action: impl Into<Action>) {
