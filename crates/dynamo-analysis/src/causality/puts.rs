@@ -1,5 +1,6 @@
 //! The puts of a key, and which of them a replica has.
 
+use dynamo_core::collections::Set;
 use dynamo_core::storage::Removal;
 use dynamo_core::{Fact, Key, NodeId, Operation, Outcome, RequestId, Slot, Store, Versions};
 use dynamo_sim::TraceEvent;
@@ -44,7 +45,7 @@ impl<'a> Chain<'a> {
                     }
                 }
                 TraceEvent::OperationEnded { request, ended: Ended::Stored } => {
-                    if let Some(put) = puts.iter_mut().find(|put| put.request == *request) {
+                    if let Some(put) = puts.iter_mut().rfind(|put| put.request == *request) {
                         put.stored = Some(id);
                     }
                 }
@@ -164,16 +165,12 @@ pub(super) fn holds(versions: &Versions, put: RequestId) -> bool {
 }
 
 /// These puts and all that they have replaced.
-pub(super) fn covered(puts: &[Put], of: &[RequestId]) -> Vec<RequestId> {
-    let mut covered = Vec::new();
-    let mut left: Vec<RequestId> = of.to_vec();
-    while let Some(next) = left.pop() {
-        if covered.contains(&next) {
-            continue;
-        }
-        covered.push(next);
-        if let Some(put) = puts.iter().find(|put| put.request == next) {
-            left.extend(put.replaces.iter().copied());
+pub(super) fn covered(puts: &[Put], of: &[RequestId]) -> Set<RequestId> {
+    let mut covered: Set<RequestId> = of.iter().copied().collect();
+    // A put replaces only earlier ones, so one pass from the newest finds all.
+    for put in puts.iter().rev() {
+        if covered.contains(&put.request) {
+            covered.extend(put.replaces.iter().copied());
         }
     }
     covered

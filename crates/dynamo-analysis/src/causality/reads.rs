@@ -104,9 +104,10 @@ impl Chain<'_> {
                 && !covered_by_found.contains(&put.request)
         };
         let mut missed: Vec<&Put> = puts.iter().filter(is_missed).collect();
-        let newer: Vec<Vec<RequestId>> =
-            missed.iter().map(|put| covered(puts, &put.replaces)).collect();
-        missed.retain(|put| !newer.iter().any(|older| older.contains(&put.request)));
+        let replaced: Vec<RequestId> =
+            missed.iter().flat_map(|put| &put.replaces).copied().collect();
+        let older = covered(puts, &replaced);
+        missed.retain(|put| !older.contains(&put.request));
         let account = self.account(read, EventId(id.0 + 1));
         let attempt = account.as_ref().and_then(|account| account.success());
         let answered = attempt.map(|attempt| self.responses(attempt)).unwrap_or_default();
