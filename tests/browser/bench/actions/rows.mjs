@@ -48,9 +48,11 @@ const SETTINGS = [
   row("Apply N = 4", click("Apply"), (page) => page.locator("#set-n").fill("4")),
   row("Replay from Settings", click("Replay"), (page) => page.getByRole("textbox", { name: "Loss rate", exact: true }).fill("0.01")),
 ];
-const SHARE = [pressed("Share"), row("a key in Share's Title", press("a", role("textbox", "Title")))];
+const SHARE = pressed("Share");
+// Only a run that fits into a link has this field.
+const TITLE = row("a key in Share's Title", press("a", role("textbox", "Title")));
 const IMAGES = ["Image (SVG)", "Image (PNG)", "Poster (SVG)", "Animation (SVG)"].map(saved);
-const EXPORTS = [...SHARE, ...IMAGES, ...["Transcript", "Log for ShiViz", "Save as a file"].map(saved)];
+const EXPORTS = [SHARE, ...IMAGES, ...["Transcript", "Log for ShiViz", "Save as a file"].map(saved)];
 const FILES = [
   fromTools("Script and files"),
   row("Open a file", upload(inside("dialog", "Open a file"))),
@@ -123,14 +125,14 @@ export const DIMENSIONS = [
     name: "seconds of traffic",
     sizes: [2.4, 24, 240],
     script: inputs.traffic,
-    sequences: [[...SEEKING, ...MODES], [why], [crash, undo("of a crash"), ...COMPARISON], [fromTools("Checks"), fromTools("Log")], EXPORTS, BRANCHES.slice(0, 2), RELOAD],
+    sequences: [[...SEEKING, ...MODES], [why], [crash, undo("of a crash"), ...COMPARISON], [fromTools("Checks"), fromTools("Log")], [...EXPORTS, TITLE], BRANCHES.slice(0, 2), RELOAD],
     commands: [...CLI, "timeline"],
   },
   {
     name: "nodes",
     sizes: [6, 64],
     script: inputs.nodes,
-    sequences: [REQUESTS, FAULTS, [mode("Gossip"), row("Remove a node", click(/^Remove n/))], INSPECTOR, TOKENS, RISKS, [...SHARE, ...IMAGES]],
+    sequences: [REQUESTS, FAULTS, [mode("Gossip"), row("Remove a node", click(/^Remove n/))], INSPECTOR, TOKENS, RISKS, [SHARE, TITLE, ...IMAGES]],
     commands: CLI,
   },
   {
