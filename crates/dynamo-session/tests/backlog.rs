@@ -5,8 +5,8 @@ use dynamo_analysis::overview::Mode;
 use dynamo_session::commands::what_if::WhatIf;
 use dynamo_session::selection::why::{self, Answer};
 use dynamo_session::session::{
-    Action, Author, Backlog, Branching, Clock, Explain, Jump, Navigate, Playback, Replaying,
-    Select, Session,
+    Action, Author, Backlog, Branching, Clock, Explain, Jump, Navigate, OfferSearch, Playback,
+    Replaying, Select, Session,
 };
 use dynamo_session::trace::findings::{Confirmation, Findings};
 use dynamo_session::trace::order::Way;
@@ -124,14 +124,14 @@ fn actions_under_traffic_end_as_they_do_at_once() {
 }
 
 /// A session after many stale reads, and the question about the last one.
-fn stale_reads() -> (Session, Question) {
+fn stale_reads(count: u32) -> (Session, Question) {
     let pair = |number: u32| {
         let start = 100 * number + 10;
         format!("at {start}ms c1 put k v{number} via n2\nwait 50ms\nc2 get k via n1\n")
     };
-    let pairs: String = (0..400).map(pair).collect();
+    let pairs: String = (0..count).map(pair).collect();
     let text = format!("setup textbook r=1 w=1\nat 0s partition n1 from n2 n3 n4 n5\n{pairs}");
-    let session = opened(&text).reduce(Playback::Aim(seconds(41)));
+    let session = opened(&text).reduce(Playback::Aim(seconds(u64::from(count) / 10 + 1)));
     let last = session.document.run.audit().flags().last().expect("a stale read").event;
     (session, Question::Event(last))
 }
@@ -143,18 +143,27 @@ fn why_waits_for_its_replays_and_gives_the_same_answer() {
         let Answer::Story(story) = &why.answer else { panic!("no story") };
         story.opening.clone()
     };
-    let (session, question) = stale_reads();
+    let (session, question) = stale_reads(400);
     let (sliced, steps) = in_slices(&session, Explain::Why(question).into());
     assert!(steps > 10, "{steps}");
     assert!(opening(&sliced).starts_with("The network was partitioned."), "{}", opening(&sliced));
 
-    let (session, question) = stale_reads();
+    let (session, question) = stale_reads(400);
     assert_eq!(opening(&sliced), opening(&session.reduce(Explain::Why(question))));
 }
 
 #[test]
+fn the_offers_of_why_are_the_same_in_slices() {
+    let (session, question) = stale_reads(100);
+    let mut search = OfferSearch::new(session.clone().into(), question.clone(), Vec::new());
+    let (steps, offers) = (0..).find_map(|steps| Some((steps, search.step()?))).expect("an end");
+    assert!(steps > 10, "{steps}");
+    assert!(offers == Vec::from_iter(session.find_replay(&question)));
+}
+
+#[test]
 fn the_run_plays_on_while_the_checks_replay_it() {
-    let (session, _) = stale_reads();
+    let (session, _) = stale_reads(400);
     let (mut run, mut findings) = (session.document.run.clone(), Findings::default());
     let view = run.get().view_at(session.playhead());
     let mut pauses = 0;
@@ -190,7 +199,7 @@ fn a_command_does_not_follow_into_the_document_that_opens_before_it() {
 #[test]
 fn stop_and_close_both_end_a_replay_that_is_being_simulated() {
     let replay = Replaying::Open(WhatIf::new(vec![("r", "3".into())]));
-    let session = stale_reads().0.reduce(replay);
+    let session = stale_reads(400).0.reduce(replay);
     let notice = Backlog::default().with_progress(&session).notice.clone().expect("a notice");
     for end in [Action::Quiet(notice.number), Replaying::Close.into()] {
         let mut backlog = Backlog::default();

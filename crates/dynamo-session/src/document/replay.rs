@@ -22,7 +22,7 @@ use super::rearrange::Rearranged;
 use super::{Document, Edit};
 use crate::commands::what_if::WhatIf;
 use crate::trace::order;
-use crate::trace::preparation::result_of_work;
+use crate::trace::preparation::{is_interrupted, result_of_work};
 use crate::trace::problems::refusals;
 use crate::trace::shared::SharedRun;
 pub(crate) use difference::{Difference, ReplayVerdict, latency};
@@ -97,6 +97,10 @@ impl Document {
         for (side, run) in runs.iter_mut().enumerate() {
             let end = turns.iter().map(|turn| turn.ends[side].time).max();
             *run = run.clone().known_to(end.unwrap_or(Time::ZERO));
+        }
+        // Nobody reads this error, but the runs are incomplete and must not be compared.
+        if is_interrupted() {
+            return Err(String::new());
         }
         let titles = premise.titles(&script);
         Ok(Replayed { result, loses_text, premise: premise.clone(), runs, titles, turns })

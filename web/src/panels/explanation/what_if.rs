@@ -1,18 +1,22 @@
 //! "What if…" below the steps: the run without the faults of the opening, the setting that changes
 //! the result, and a menu of the others.
 
+use std::cell::Cell;
+use std::rc::Rc;
+
 use dynamo_analysis::account::Origin;
 use dynamo_analysis::causality::Question;
 use dynamo_session::commands::what_if::choices::Choice;
-use dynamo_session::session::Replaying;
+use dynamo_session::session::{OfferSearch, Replaying};
 use dynamo_session::shown::Shown;
 use dynamo_session::trace::asked;
 use gloo_timers::callback::Timeout;
 
 use crate::kit::prelude::*;
+use crate::kit::slices::work_for_slice;
 use crate::kit::tag;
 use crate::parts::choices::Choices;
-use crate::state::store::use_dispatch;
+use crate::state::store::{Dispatch, use_dispatch};
 use crate::state::surface::Surface;
 
 /// Replays wait for so many milliseconds, so that the answer is painted first.
@@ -29,6 +33,48 @@ pub(crate) struct WhatIfMenuProps {
     pub is_draft: bool,
 }
 
+/// The offers for a question and its faults, once their replays are done. A changed script has others.
+#[hook]
+fn use_offers<T: PartialEq + 'static>(
+    dispatch: &Dispatch,
+    wanted: Option<(Question, Vec<Origin>, T)>,
+) -> UseStateHandle<Vec<Choice>> {
+    let offers = use_state_eq(Vec::new);
+    let setter = offers.setter();
+    let session = dispatch.session();
+    use_effect_with(wanted, move |wanted| {
+        setter.set(Vec::new());
+        let timer = Rc::new(Cell::new(None));
+        if let Some((question, faults, _)) = wanted {
+            let search = OfferSearch::new(session, question.clone(), faults.clone());
+            search_after(REPLAY_DELAY, search, setter, timer.clone());
+        }
+        move || drop(timer.take())
+    });
+    offers
+}
+
+/// Does a slice of the search after so many milliseconds, and further ones until it ends.
+fn search_after(
+    delay: u32,
+    mut search: OfferSearch,
+    setter: UseStateSetter<Vec<Choice>>,
+    timer: Rc<Cell<Option<Timeout>>>,
+) {
+    let next_timer = timer.clone();
+    timer.set(Some(Timeout::new(delay, move || {
+        let mut found = None;
+        work_for_slice(&mut || {
+            found = search.step();
+            !search.is_attempt_next()
+        });
+        match found {
+            Some(offers) => setter.set(offers),
+            None => search_after(0, search, setter, next_timer),
+        }
+    })));
+}
+
 #[component]
 pub(crate) fn WhatIfMenu(
     WhatIfMenuProps { shown, question, faults, is_draft }: &WhatIfMenuProps,
@@ -41,25 +87,9 @@ pub(crate) fn WhatIfMenu(
         session.document.comparison.is_none() && session.offers().shortcuts && surface.other_runs;
     let request = if may_replay { asked::request(&shown.run, question) } else { None };
 
-    let offers = use_state_eq(Vec::<Choice>::new);
     let wanted = (request.is_some() && !is_draft)
         .then(|| (question.clone(), faults.clone(), shown.tree.clone()));
-    use_effect_with(wanted, {
-        let setter = offers.setter();
-        let dispatch = dispatch.clone();
-        move |wanted| {
-            setter.set(Vec::new());
-            let later = wanted.clone().map(|(question, faults, _)| {
-                Timeout::new(REPLAY_DELAY, move || {
-                    let session = dispatch.session();
-                    let mut found = session.find_fault_replays(&question, &faults);
-                    found.extend(session.find_replay(&question));
-                    setter.set(found);
-                })
-            });
-            move || drop(later)
-        }
-    });
+    let offers = use_offers(&dispatch, wanted);
 
     let has_menu = surface.commands;
     let Some(request) = request else { return Html::default() };

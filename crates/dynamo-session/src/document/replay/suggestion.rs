@@ -14,6 +14,7 @@ use crate::commands::what_if::WhatIf;
 use crate::commands::what_if::choices::{Alternative, Choice, Conditions};
 use crate::document::Document;
 use crate::trace::asked;
+use crate::trace::preparation::is_interrupted;
 use crate::trace::shared::{SharedRun, WORK_BEFORE_SHOWING};
 
 /// Longer runs take too long to be played several times while the user waits.
@@ -53,7 +54,8 @@ impl Document {
         }
         let replay =
             SharedRun::begin(premise.apply(&script).ok()?, Time::ZERO, WORK_BEFORE_SHOWING);
-        Some(Outcomes::at([self.run.clone(), replay], until))
+        let runs = [self.run.clone(), replay].map(|run| run.known_to(until));
+        (!is_interrupted()).then(|| Outcomes::at(runs, until))
     }
 }
 
