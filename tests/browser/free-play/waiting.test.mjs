@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { journey } from "../helpers/journey.mjs";
 import { answer, button, card, notice, seek, text, tool } from "../helpers/page.mjs";
+import { holdSlices, releaseSlices } from "../helpers/waiting.mjs";
 
 // Each get asks a replica that no put reaches.
 const pairs = Array.from({ length: 400 }, (_, index) => [
@@ -14,14 +15,6 @@ async function openStaleReads(page) {
   await page.evaluate((script) => dynamo.open(script), STALE_READS);
   await seek(page, 40_100_000);
 }
-
-// Timers without a delay do the slices, so the work waits while they are held.
-const holdSlices = (page) => page.evaluate(() => {
-  const repeat = globalThis.setInterval;
-  globalThis.areSlicesHeld = true;
-  globalThis.setInterval = (slice, delay) => repeat(() => (delay === 0 && globalThis.areSlicesHeld ? undefined : slice()), delay);
-});
-const releaseSlices = (page) => page.evaluate(() => { globalThis.areSlicesHeld = false; });
 
 journey("Stop drops a waiting action and those behind it, and the action can be given again", async ({ page }) => {
   await openStaleReads(page);

@@ -5,6 +5,7 @@ import { FAST, fixFrames } from "./frame-clock.mjs";
 import { test } from "../suite.mjs";
 import { keepHumanPace } from "./human-pace.mjs";
 import { launch, opened, openTab, serve } from "./support.mjs";
+import { finishActionsAtOnce } from "./waiting.mjs";
 import { FONTS } from "./windows.mjs";
 
 // A page lives for seconds here, so only its hottest WebAssembly functions are worth optimizing.
@@ -56,6 +57,7 @@ function withWideFont(browser) {
   browser.newContext = async (options) => {
     const context = await newContext(options);
     context.on("page", keepHumanPace);
+    await context.addInitScript(finishActionsAtOnce);
     await context.addInitScript((font) => {
       const sheet = new CSSStyleSheet();
       sheet.replaceSync(`html:root { --font: ${font}; }`);
