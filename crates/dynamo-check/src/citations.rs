@@ -51,7 +51,8 @@ impl Citations {
         })?;
         let until = Moment::end_of(breach.at.map_or(now, |it| it.time + PATIENCE));
         let length = run.trace().count_until(breach.at.unwrap_or(until));
-        let (script, known) = (run.script().clone(), known.clone());
+        let script = run.script().clone();
+        let known = known.clone();
         Some(CauseTest { script, known, breach, proposed, length, now, until })
     }
 

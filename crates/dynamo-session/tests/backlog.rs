@@ -40,7 +40,8 @@ fn summary(session: &Session) -> String {
         replay.map(|(replayed, verdict)| (replayed.runs[1].get().script().to_string(), verdict));
     let notice = session.notice.as_ref().map(|notice| &notice.text);
     let steps = session.document.run.index().steps.over(session.playhead());
-    let (now, stop) = (session.playhead(), session.player.stop());
+    let now = session.playhead();
+    let stop = session.player.stop();
     format!(
         "{}\n{now} {stop:?} {steps} {notice:?} {replay:?}",
         session.document.saved(Default::default())
@@ -50,7 +51,8 @@ fn summary(session: &Session) -> String {
 /// Applies each action in both ways, and returns how many have had to wait.
 fn compare(session: &Session, actions: Vec<Action>) -> usize {
     let mut waited = 0;
-    let (mut sliced, mut whole) = (session.clone(), session.clone());
+    let mut sliced = session.clone();
+    let mut whole = session.clone();
     for action in actions {
         let name = format!("{action:?}");
         // This one comes first, because the two share what either has simulated of the first run.
@@ -156,7 +158,13 @@ fn why_waits_for_its_replays_and_gives_the_same_answer() {
 fn the_offers_of_why_are_the_same_in_slices() {
     let (session, question) = stale_reads(100);
     let mut search = OfferSearch::new(session.clone().into(), question.clone(), Vec::new());
-    let (steps, offers) = (0..).find_map(|steps| Some((steps, search.step()?))).expect("an end");
+    let mut steps = 0;
+    let offers = loop {
+        if let Some(offers) = search.step() {
+            break offers;
+        }
+        steps += 1;
+    };
     assert!(steps > 10, "{steps}");
     assert!(offers == Vec::from_iter(session.find_replay(&question)));
 }
@@ -164,7 +172,8 @@ fn the_offers_of_why_are_the_same_in_slices() {
 #[test]
 fn the_run_plays_on_while_the_checks_replay_it() {
     let (session, _) = stale_reads(400);
-    let (mut run, mut findings) = (session.document.run.clone(), Findings::default());
+    let mut run = session.document.run.clone();
+    let mut findings = Findings::default();
     let view = run.get().view_at(session.playhead());
     let mut pauses = 0;
     loop {

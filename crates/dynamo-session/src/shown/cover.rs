@@ -131,7 +131,9 @@ fn of_script(script: Script, most_records: usize) -> RingData {
 /// Plays a new run, and finds the most interesting of the states before each command and at the end.
 async fn best_moment(run: &mut Run, most_records: usize, slicer: &Slicer) -> Moment {
     let script = run.script();
-    let (key, end, mode) = (first_key(script), script.horizon(), default_mode(script, false));
+    let key = first_key(script);
+    let end = script.horizon();
+    let mode = default_mode(script, false);
     let commands = script.lines.iter().filter_map(|line| match line.trigger {
         Trigger::At(moment) => moment.time.as_micros().checked_sub(1).map(Time),
         Trigger::When(_) => None,

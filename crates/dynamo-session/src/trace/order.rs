@@ -101,9 +101,11 @@ pub(crate) fn open_request(run: &SharedRun, now: Moment) -> Option<&RunStep> {
 
 /// The start of the run, and of each step that waits for the results of those before it.
 pub(crate) fn boundaries(run: &SharedRun) -> Vec<Moment> {
-    let (script, run) = (run.get().script().clone(), run.clone());
+    let script = run.get().script().clone();
+    let run = run.clone();
     let find = async move |slicer: &Slicer| {
-        let (index, mut all) = (run.index(), vec![Moment::default()]);
+        let index = run.index();
+        let mut all = vec![Moment::default()];
         for (done, step) in index.steps.all().iter().enumerate() {
             let last = all[all.len() - 1];
             if let Some(start) = start(&run, step)

@@ -22,8 +22,9 @@ struct Bound {
 
 impl Bound {
     fn of(put: RequestId, known: &Known) -> Self {
-        let stored =
-            |round: &Round| round.stored.iter().map(|it| it.0).collect::<Set<NodeId>>().len();
+        let stored = |round: &Round| {
+            round.stored.iter().map(|(node, ..)| *node).collect::<Set<NodeId>>().len()
+        };
         let required = known.oracle.operation(put).map_or(0, required_primaries);
         let recovered = known.losses.recovery(put, NOW).map_or(0, |it| it.replicas);
         let rounds = known.requests.rounds(put).iter();

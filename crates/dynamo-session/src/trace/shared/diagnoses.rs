@@ -22,7 +22,8 @@ impl SharedRun {
             Question::Replica { at, .. } => !self.is_unloaded(*at),
         };
         if is_reached && self.kept_diagnosis(question).is_none() {
-            let (run, question) = (self.clone(), question.clone());
+            let run = self.clone();
+            let question = question.clone();
             do_work(async move |slicer| run.diagnose_and_keep(question, slicer).await);
         }
         self.kept_diagnosis(question).unwrap_or_default()

@@ -38,7 +38,8 @@ impl SharedRun {
 
     /// The run of a script, played and read up to where it parts from this one, or to `latest`.
     fn resumed(&self, script: Script, latest: Moment) -> Self {
-        let (earlier, own) = (self.clone(), script.clone());
+        let earlier = self.clone();
+        let own = script.clone();
         let resume = async move |slicer: &Slicer| earlier.resume(own, latest, slicer).await;
         SharedRun::reused_or_placeholder(result_of_work("resume", script.clone(), resume), script)
     }
