@@ -40,6 +40,16 @@
 //!   with the xz-compressed module and its decoder (`web/publish/pack-module.mjs`).
 //!   `web/publish/finish.mjs` adds the static rendering, the content security policy, the single
 //!   file, the SCORM packages and the manual to Trunk's output.
+//!
+//! # Styles, scripts and tests
+//!
+//! - Font sizes come from the six `--text-*` tokens, with 12 px only for labels.
+//! - JavaScript outside `tests/` needs JSDoc types. Add nothing to the exemptions in
+//!   `.ci/unchecked-js.txt` or `stylelint.config.mjs`.
+//! - A new view needs a scene in `tests/browser/helpers/window-scenes.mjs`, and a new text field a
+//!   line in `tests/browser/hands/typing.test.mjs`.
+//! - To check something after every short sequence of clicks, add it to
+//!   `web/tests/statements/first_clicks.rs`.
 #![deny(unreachable_pub)]
 
 mod adapters;

@@ -9,6 +9,15 @@
 //! | `walkthrough` | "Why?" |
 //! | `narrative`, `review` | `dynamo explain`; `dynamo check` and `dynamo run` |
 //! | `differences` | What differs between two runs |
+//!
+//! The sentences about single events are in `steps/sentences.rs`, and those about hints, handoffs,
+//! transfers and read repairs in `steps/writes.rs`. `steps/explanation` opens "Why?". In `phrases`,
+//! `descriptions.rs` and `tooltips.rs` word the ring for screen readers and tooltips, and
+//! `fault_words.rs` and `obstacle_words.rs` name the faults. The scene words only short labels and
+//! its legend, and other text stands where it is used.
+//!
+//! A new message of the core needs its description in `phrases/messages.rs`, a row in
+//! `dynamo-sim/src/transcript/messages.rs` and a symbol in `dynamo-scene/src/mark.rs`.
 #![deny(unreachable_pub)]
 
 pub mod causes;

@@ -3,6 +3,14 @@
 //! A step is a command or something that the cluster does by itself, such as a handoff. While it
 //! plays, it can have several captions, each of which appears at a *cue*. Every mechanism has a file
 //! that selects its records, words them in all modes, and decides where its steps end.
+//!
+//! # Changing a caption
+//!
+//! If you reword a caption, exclude it in `keeps_wording` of
+//! `dynamo-session/src/course/predicted.rs`, because stored reminders hash captions. Search for its
+//! old words too, which tests and the tutorial quote, and redraw the pictures with
+//! `cargo xtask picture`. In `dynamo-session/tests/picture/steps.rs`, assert that the run does what
+//! the caption says. Then update the snapshots.
 
 mod endings;
 pub mod explanation;

@@ -1,4 +1,20 @@
 //! The lessons of the playground, in the order of `lessons/README.md`, and the glossary.
+//!
+//! # Adding a lesson
+//!
+//! 1. Copy a similar lesson in `lessons/`, and list it in that folder's `README.md`. Update the
+//!    number of lessons there, in the main README and in `docs/teaching.md`.
+//! 2. Make the last tip of each exercise its complete list of clicks. Tests follow it, and
+//!    `tests/browser/helpers/exercises.mjs` defines the phrases that you can use. Add a wrong
+//!    attempt to this crate's `tests/lessons/attempts.txt`.
+//! 3. Run `LESSON=NAME cargo test -p dynamo-lessons`, and
+//!    `LESSON=NAME DYNAMO_SCALE=80 cargo test -p dynamo-session presses:: -- --include-ignored`.
+//!    `NAME` is the file name without `.md`.
+//! 4. Update the snapshots.
+//!
+//! Label behaviour that the paper does not specify with "this implementation". The tests require an
+//! exercise and a graded question, at most 60 words in a step, and options whose position, length
+//! and wording do not reveal the right one.
 
 use include_dir::{Dir, include_dir};
 

@@ -1,4 +1,7 @@
 //! What happened: the records of a run. Picture, checks, captions and tests read nothing else.
+//!
+//! A record holds a time, an event and the event that triggered it. Other causes are searched for
+//! on demand, because recording them would slow down every run.
 
 pub(crate) mod event;
 pub(crate) mod finding;

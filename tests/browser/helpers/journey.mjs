@@ -1,4 +1,12 @@
 // A journey: a claim about the release page, tried in a real Chromium.
+//
+// Use the retrying assertions of `expect.mjs`, which wait 30 s, or `PATIENCE` milliseconds. To save
+// time, each animation frame advances playback by one second, unless you pass `{ frame: 0 }`. A
+// long action ends before the next line of the test, unless you call `holdSlices`. Tests run side
+// by side, so they must share no variables. Take seeds from `eachSeed`.
+//
+// The tests of `smoke.txt` run on the development build, where Yew detects list items with the same
+// `key`. To run any test on that build, run `cargo xtask test dev` and set `PAGE=target/dev-page`.
 import assert from "node:assert/strict";
 import { after } from "node:test";
 import { FAST, fixFrames } from "./frame-clock.mjs";

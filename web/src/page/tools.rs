@@ -1,4 +1,7 @@
 //! The tool beside the ring. A tool that was opened stays as it was left.
+//!
+//! A new tool needs a file in `panels/`, lines here and in `tool_list.rs`, and a variant in
+//! `dynamo-session/src/selection/tool.rs`.
 
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Select, Session};

@@ -1,4 +1,7 @@
 //! The topics of the course, each with everything that there is on it.
+//!
+//! A new topic is a heading in `dynamo-lessons/lessons/README.md` and a row at the same position
+//! here, with its picture and its sections of the article.
 
 use dynamo_lessons::{Entry, syllabus};
 

@@ -1,5 +1,12 @@
 //! The examples. Their scripts are in `examples/`. Most have a transcript of the same
 //! name in `tests/transcripts`, which `UPDATE_EXPECT=1 cargo test` generates from the script.
+//!
+//! A new example needs a row in both `RUNS` and `BY_TOPIC`. To keep it off its topic's card, also
+//! list it in `UNLISTED`. Unless it has a workload, add an empty transcript of its name and update
+//! the snapshots.
+//!
+//! Keep the name and the comments of a released example. With another comment, its saved copies
+//! would count as the user's own work.
 
 use dynamo_analysis::overview::Mode;
 use dynamo_core::wire;

@@ -11,6 +11,8 @@
 //! ```
 //!
 //! It is a function of the run and the current moment, so it also fits after any detour.
+//!
+//! A new step is a scene here and at most 40 words in `insight/`. Update the snapshots afterwards.
 
 mod cluster;
 mod conflicts;

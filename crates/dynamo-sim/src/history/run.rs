@@ -1,4 +1,8 @@
 //! A run: a script, its trace so far, and the state at any moment.
+//!
+//! A run keeps up to 64 checkpoints. After a change of its script, it resumes from the last one
+//! before the change, with the same result as a full replay. A change of the setup or of a `when`
+//! line starts from zero.
 
 use dynamo_core::{Duration, RequestId, Ring, Shared};
 

@@ -1,4 +1,28 @@
 //! Every command of a script: one table that the parser, the menus and the help follow.
+//!
+//! # Adding a command
+//!
+//! Follow a similar command, and review each of its uses, as with `git grep Command::Repair`. The
+//! compiler does not find them all. For a fault, read `faults.rs` too.
+//!
+//! 1. **Syntax.** Add the variant at the end of `Command` and its printed form to `command.rs`, a
+//!    row here, and one to `docs/formats.md`. Give it a unique label of at least two words in
+//!    `dynamo-session/src/words/labels.rs`. A `menu` in its row gives it a button under a node's
+//!    More, which `tests/browser/free-play/faults.test.mjs` lists. An alias is a row in
+//!    `aliases.rs`.
+//! 2. **Behaviour.** Check and apply it in `world/commands.rs`, and generate it in `swarm/`. Say in
+//!    `faults.rs` which fault it starts or ends. Decide in `dynamo-check/src/causes/replay.rs`
+//!    whether it counts as a fault. If it starts a repair or destroys data, record that in the same
+//!    crate's `activity.rs` or `clients/faults.rs`.
+//! 3. **Phrase and step.** Add its caption and its `command_help` sentence to
+//!    `dynamo-explain/src/phrases/commands.rs` (a machine's caption is in `phrases/faults.rs`), and
+//!    give it a step in `steps/faults.rs`. Name its node in `dynamo-session/src/trace/index.rs`. If
+//!    playback should wait for its effect, add that to `trace/stops/awaited.rs`.
+//! 4. **Grading.** In `dynamo-lessons/src/results/`, `command_key.rs` decides which commands count
+//!    as the same, and `commands.rs` phrases the condition. If its outcome appears in later steps,
+//!    add it to `end` in `checklist.rs`.
+//! 5. **Tests.** Update the snapshots, because the random scripts have changed. Then run
+//!    `cargo test the_scripts_have_every_command -- --ignored`.
 
 use dynamo_core::Change;
 

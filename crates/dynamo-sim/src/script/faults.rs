@@ -3,6 +3,21 @@
 //! [`FaultKind`] is the one classification of faults. Each question about a fault is a `match` on it
 //! without a wildcard, so the compiler lists what a new one needs. The checks and the grading keep
 //! their own lists, so that they stay independent of what they judge.
+//!
+//! # Adding a fault
+//!
+//! Add its command as `command_table.rs` describes, and its kind here, in order of seriousness.
+//! Variants of other enums go at the end. The compiler misses code about one kind alone, such as
+//! the factor of a slow node, and about what the core reports, such as `Fate::DiskFull`. Search for
+//! a similar fault to find those, as with
+//! `git grep -E 'DiskFull|disk_full|NoRoom|machine\.full|\bFill\b'`.
+//!
+//! A fault of one machine is two variants of `MachineFault`, its start and its end, and a field of
+//! `MachineState` in `machine.rs`. `world/faults.rs` sets that field, and the fault takes effect
+//! where it is read, as in `world/disk.rs`. It needs no change in `command.rs`,
+//! `world/commands.rs`, `steps/faults.rs`, `trace/index.rs` or `command_key.rs`. A disk's only
+//! refusal is `Outcome::NoRoom`, which is worded as a full disk, so another reason needs its own
+//! outcome in the core.
 
 use dynamo_core::NodeId;
 

@@ -3,6 +3,9 @@
 //!
 //! To add a setting, add a field with its default to `Config` or [`Setup`], and a row here. The
 //! value types are in `syntax.rs`. A rule that involves several settings goes in [`CONSTRAINTS`].
+//!
+//! Random runs need a generator for the setting in `swarm/`. A new field of `Config` is a breaking
+//! change, because users write that type as a literal.
 
 use dynamo_core::config::{CoordinatorChoice, Detector};
 use dynamo_core::knob::{Interval, Knob};
