@@ -12,6 +12,13 @@
 //! ```
 //!
 //! The library uses the code of a node for its reads, but it has no disk and is not in the ring.
+//!
+//! - Requests wait until the library has a ring. If the nodes that it knows do not respond, they
+//!   may have been replaced, so it asks those that service discovery lists.
+//! - It refreshes its ring after a timeout or `not-mine`, since reads would otherwise go to
+//!   fallbacks until the next poll.
+//! - Having no load balancer, it probes suspected nodes itself, and resends an unanswered put once,
+//!   to another replica.
 
 use alloc::boxed::Box;
 use alloc::vec::Vec;

@@ -14,6 +14,9 @@
 //! Until it is fenced, the node can still hand over the last replica of a write. If a member
 //! acknowledges its join before hearing of the fence, it counts as a future primary that is down,
 //! so a strict put with W = N fails until the fence is lifted.
+//!
+//! A node is fenced only if it alone made two successive rounds fail. It also discards writes that
+//! it acknowledged while unaware of the fence, because it cannot tell them from deleted values.
 
 use crate::effect::{Effects, Fact, Timer};
 use crate::id::{Endpoint, Key, NodeId, Slot};

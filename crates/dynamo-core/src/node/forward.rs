@@ -7,16 +7,26 @@
 //! n1 -> c1   put-reply      n1 coordinates and answers the client
 //! ```
 //!
+//! A node is in the list if it fills a replica slot of the request, as a primary or a fallback. A
+//! member outside the list forwards a put to the first node of the clockwise walk that it does not
+//! suspect, so every healthy primary comes before a fallback. A receiver that is a member
+//! coordinates even if its own list differs, because forwarding twice could loop. It responds
+//! directly to the client to save a hop. If it cannot reach the client, the request times out, and
+//! only the client's retries help.
+//!
 //! A node that is in the list also forwards a write if the setting names another coordinator: the
 //! first primary, or the node that was the fastest to answer the client's last read. The context of
 //! that read names it. So does a node whose disk is full.
 //!
-//! A node that is not a member forwards reads as well as writes. Membership changes do not wait for
-//! it, so its ring may be arbitrarily old, and tombstones may be collected without its vote.
+//! A joining, fenced or departed node forwards reads as well as writes. Membership changes do not
+//! wait for it, so its ring may be arbitrarily old, and tombstones may be collected without its
+//! vote.
 //!
 //! Reads and writes fail over by one rule. A coordinator that fails a request replies to the
-//! forwarder instead of the client. After silence, `not-mine` or a rejection, the forwarder tries
-//! the next node. After a missed quorum, it does so once.
+//! forwarder instead of the client. After a timeout, `not-mine` or a rejection, the forwarder tries
+//! the next node, or coordinates itself. The timeout is twice `answer_within`, because two
+//! coordinators create two versions. A coordinator that misses its quorum may itself be cut off, so
+//! the forwarder then tries one more node.
 
 use alloc::vec::Vec;
 

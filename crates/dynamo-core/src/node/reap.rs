@@ -13,6 +13,10 @@
 //! n3  ?      disk: remove   unless the key has got another write meanwhile
 //! ```
 //!
+//! A primary agrees only if it also holds no hint for the key, and no member agrees while it knows
+//! of an unfinished membership change. A later write of the key has a new actor, so no leftover
+//! tombstone supersedes it.
+//!
 //! One round is not enough, since a message may pass nodes that have just agreed. After
 //! `tombstone_life` all earlier messages and requests are gone. A member that is down cannot agree,
 //! so tombstones outlive every outage; for nodes outside the ring see `fence.rs`. If a `reap` is
