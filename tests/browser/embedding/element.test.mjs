@@ -147,5 +147,6 @@ hostJourney("a code block that reveal.js has copied for its highlights becomes o
 });
 
 test("the recipe for MkDocs is the configuration that is built", () => {
-  assert.ok(readFileSync(join(ROOT, "tests", "hosts", "mkdocs", "mkdocs.yml"), "utf8").includes(DOCS.match(/```yaml\n([^`]+)/)[1]));
+  const [, recipe] = DOCS.match(/^\| MkDocs \| \[.*?\]\((.*?)\)/m);
+  assert.equal(join(ROOT, "docs", recipe), join(ROOT, "tests", "hosts", "mkdocs", "mkdocs.yml"));
 });
