@@ -105,27 +105,35 @@ fn observed(setup: &str, lines: &[&str]) -> Vec<(Time, Option<Ended>)> {
     events.collect()
 }
 
+/// The description and the example of each fault in the manual.
+fn documented_faults(manual: &str) -> Vec<(&str, &str)> {
+    let (_, table) = manual.split_once("| Fault | Example |\n|---|---|\n").unwrap();
+    let rows = table.lines().take_while(|line| line.starts_with('|'));
+    rows.map(|row| row.trim_matches(['|', ' ']).split_once(" | ").unwrap()).collect()
+}
+
 #[test]
 fn the_example_of_every_fault_is_accepted_and_changes_the_run() {
     let text = read("docs/checks.md");
-    for row in rows(&text, "F") {
+    for (fault, example) in documented_faults(&text) {
         let (setup, lines): (Vec<_>, Vec<_>) =
-            spans(row[2], '`').into_iter().partition(|line| line.starts_with("setup"));
+            spans(example, '`').into_iter().partition(|line| line.starts_with("setup"));
         let setup = setup.concat();
-        assert!(observed(&setup, &lines) != observed(&setup, &[]), "{} has no effect", row[0]);
+        assert!(observed(&setup, &lines) != observed(&setup, &[]), "{fault} has no effect");
     }
 }
 
 #[test]
 fn every_check_and_fault_is_documented_and_in_the_index() {
     let (manual, index) = (read("docs/checks.md"), read(INDEX));
-    let ids = |text: &str, prefix| -> BTreeSet<String> {
-        rows(text, prefix).iter().map(|row| row[0].trim_matches('*').to_owned()).collect()
-    };
     for text in [&manual, &index] {
-        assert_eq!(ids(text, "*"), dynamo_check::NAMES.map(str::to_owned).into());
+        let checks: BTreeSet<&str> =
+            rows(text, "*").iter().map(|row| row[0].trim_matches('*')).collect();
+        assert_eq!(checks, BTreeSet::from(dynamo_check::NAMES));
     }
-    assert_eq!(ids(&manual, "F"), ids(&index, "F"));
+    let documented: Vec<&str> = documented_faults(&manual).iter().map(|it| it.0).collect();
+    let indexed: Vec<&str> = rows(&index, "F").iter().map(|row| row[1]).collect();
+    assert_eq!(documented, indexed);
 }
 
 #[test]
