@@ -69,7 +69,7 @@ pub(crate) use limits::MAX_LAB_NODES;
 pub use limits::{MAX_CLIENTS, MAX_COMMANDS, MAX_NODES, MAX_TEXT_BYTES, MAX_TIME};
 pub use lists::LatencyRule;
 pub use misreading::{misreading, printed_misreading};
-pub(crate) use parse::{lines, read_branch_line, read_script};
+pub(crate) use parse::{lines, number_operations, read_branch_line, read_script};
 pub use print::Quoted;
 pub(crate) use print::Word;
 pub(crate) use revision::{Revision, TimedLine};

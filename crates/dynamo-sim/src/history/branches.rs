@@ -311,6 +311,11 @@ impl BranchTree {
         Ok(())
     }
 
+    /// The own lines of the newest branch.
+    pub(super) fn newest_lines(&mut self) -> &mut [Line] {
+        self.branches.last_mut().map_or(&mut [], |branch| &mut branch.lines)
+    }
+
     /// The wanted name, with a number behind it if another branch has it.
     fn free_name(&self, wanted: &str) -> String {
         // Leaves room for a number.

@@ -24,8 +24,8 @@ use super::bookmark::{Bookmark, PickName};
 use super::branches::{Branch, BranchError, BranchTree, Place};
 use super::recorded::Recorded;
 use crate::script::{
-    Line, ParseError, Quoted, Script, Word, Words, is_space, lines, named_node, read_branch_line,
-    read_script,
+    Line, ParseError, Quoted, Script, Word, Words, is_space, lines, named_node, number_operations,
+    read_branch_line, read_script,
 };
 use crate::transcript::RULE;
 
@@ -235,8 +235,15 @@ impl Reader {
     }
 
     fn line(&mut self, number: usize, source: &str) -> Result<(), ParseError> {
-        let line = read_branch_line(&self.saved.tree.trunk().setup, number, source)?;
+        for line in read_branch_line(&self.saved.tree.trunk().setup, number, source)? {
+            self.add(number, line)?;
+        }
+        Ok(())
+    }
+
+    fn add(&mut self, number: usize, line: Line) -> Result<(), ParseError> {
         if let Some(request) = line.command.request()
+            && request.operation > 0
             && !self.taken.insert(request)
         {
             let expected = "a request number that is unused in this branch";
@@ -278,8 +285,10 @@ impl Reader {
         Ok(())
     }
 
-    /// A branch must differ from its parent.
-    fn complete(&self, number: usize) -> Result<(), ParseError> {
+    /// Ends a branch, which must differ from its parent.
+    fn complete(&mut self, number: usize) -> Result<(), ParseError> {
+        // Only now are all numbers known that its lines take for themselves.
+        number_operations(self.saved.tree.newest_lines(), &self.taken);
         let tree = &self.saved.tree;
         let last = Place::Branch(tree.branches().len().saturating_sub(1));
         match tree.branch(last).filter(|it| it.lines.is_empty() && tree.replacing(last).is_none()) {

@@ -279,7 +279,7 @@ impl<'a> Reader<'a> {
         if script.until.is_none() && self.pace.reached() > script.horizon() {
             script.until = Some(self.pace.reached());
         }
-        number_operations(&mut script);
+        number_operations(&mut script.lines, &self.taken);
         script
     }
 }
@@ -316,34 +316,32 @@ impl Setup {
     }
 }
 
-/// Reads a line of a branch in a file. Its operations have their numbers.
+/// Reads a line of a branch in a file, which may stand for several commands.
 pub(crate) fn read_branch_line(
     setup: &Setup,
     line: usize,
     source: &str,
-) -> Result<Line, ParseError> {
+) -> Result<Vec<Line>, ParseError> {
     let mut words = Words::in_setup(setup, line, source)?;
     words.exactly("at")?;
-    let trigger = Trigger::At(words.moment()?);
-    let command = command(&mut words, &[])?;
-    if let Command::Operation(operation) = &command
-        && operation.request.operation == 0
-    {
-        let name = operation.request.client.to_string();
-        return Err(words.error_at(1, &name, "an operation with a request ID, such as c1.2"));
+    let moment = words.moment()?;
+    let mut lines = Vec::new();
+    for command in commands(&mut words, &[])? {
+        let comments = words.comment.take().into_iter().collect();
+        lines.push(Line { comments, trigger: Trigger::At(moment), command });
     }
     words.finish()?;
-    Ok(Line { comments: words.comment.take().into_iter().collect(), trigger, command })
+    Ok(lines)
 }
 
-/// Numbers the operations that were written without a number.
-fn number_operations(script: &mut Script) {
+/// Numbers the operations that were written without a number, after those that are taken.
+pub(crate) fn number_operations(lines: &mut [Line], taken: &Set<RequestId>) {
     let mut last: Map<ClientId, u32> = Map::new();
-    for request in script.lines.iter().filter_map(|line| line.command.request()) {
+    for request in taken {
         let last = last.entry(request.client).or_default();
         *last = request.operation.max(*last);
     }
-    for line in &mut script.lines {
+    for line in lines {
         if let Command::Operation(OperationCommand { request, .. }) = &mut line.command
             && request.operation == 0
         {
