@@ -77,6 +77,17 @@ fn keys_and_values_that_look_like_node_ids_are_not_renamed() {
 }
 
 #[test]
+fn a_join_beyond_the_limit_states_the_limit() {
+    assert_says(
+        "at 0s join n65\nat 0s crash n64\nuntil 1s\n",
+        &[
+            "“join n65” was rejected. A cluster can have at most 64 nodes, with IDs up to n64.",
+            "“crash n64” was rejected. There is no n64 in this cluster.",
+        ],
+    );
+}
+
+#[test]
 fn a_successful_write_states_its_own_quorum() {
     assert_says(
         "setup nodes=3\nat 0s c1 put cart milk w=3\nat 0s c2 put list tea w=1\n\

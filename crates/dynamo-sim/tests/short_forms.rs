@@ -69,6 +69,48 @@ fn a_short_form_means_the_same_as_its_full_form() {
 }
 
 #[test]
+fn a_short_form_in_a_branch_means_the_same_as_its_full_form() {
+    let file = |lines: &str| {
+        let text = format!("put a x / at 9s get a / branch one at 1s{lines}");
+        text.replace(" / ", "\n").parse::<Saved>().expect(lines)
+    };
+    for (short, full) in [
+        (" / at 1s get b", " / at 1s c1.3 get b"),
+        (" / at 1s c2 put b y / at 2s c2 delete b", " / at 1s c2.1 put b y / at 2s c2.2 delete b"),
+        (" / at 1s get b / at 2s c1.3 get b", " / at 1s c1.4 get b / at 2s c1.3 get b"),
+        (" replacing 1s / at 1s get b", " replacing 1s / at 1s c1.2 get b"),
+        (" / at 1s get b / show at 2s of one", " / at 1s c1.3 get b / show at 2s of one"),
+        (
+            " / at 1s get b / branch child at 2s of one / at 2s get b",
+            " / at 1s c1.3 get b / branch child at 2s of one / at 2s c1.4 get b",
+        ),
+        (
+            " / at 1s get b / branch sibling at 2s / at 2s get b",
+            " / at 1s c1.3 get b / branch sibling at 2s / at 2s c1.3 get b",
+        ),
+        (" / at 1s crash n1 n2 # Why", " / # Why / at 1s crash n1 / at 1s crash n2"),
+        (" / at 1s set r=1 w=3", " / at 1s set r=1 / at 1s set w=3"),
+    ] {
+        assert_eq!(file(short), file(full), "{short}");
+        assert_eq!(file(short).to_string().parse(), Ok(file(full)), "{short}");
+    }
+}
+
+#[test]
+fn a_node_beyond_the_limit_is_rejected_with_the_limit() {
+    for (text, reason) in [
+        ("setup nodes=64 / join n65", "at most 64 nodes, with IDs up to n64"),
+        ("join n70", "at most 64 nodes, with IDs up to n64"),
+        ("crash n1 / replace n1 with n65", "at most 64 nodes, with IDs up to n64"),
+        ("crash n64", "there is no n64"),
+    ] {
+        let run = Run::new(parse(text).unwrap());
+        let transcript = transcript(run.script(), run.trace(), run.script().horizon());
+        assert!(transcript.contains(reason), "{transcript}");
+    }
+}
+
+#[test]
 fn other_texts_are_not_scripts() {
     for text in [
         "",

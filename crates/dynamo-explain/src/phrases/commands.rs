@@ -2,7 +2,7 @@
 
 use dynamo_core::message::MessageKind;
 use dynamo_sim::rate::Rate;
-use dynamo_sim::script::{Cut, MessageFault, Workload};
+use dynamo_sim::script::{Cut, MAX_NODES, MessageFault, Workload};
 use dynamo_sim::trace::Refused;
 use dynamo_sim::{Command, english};
 
@@ -13,6 +13,9 @@ use super::{Names, members, settings};
 /// Why a command could not be carried out.
 pub(crate) fn refused(why: &Refused, names: Names<'_>) -> String {
     match why {
+        Refused::NoSuchNode(node) if node.0 > MAX_NODES => {
+            format!("A cluster can have at most {MAX_NODES} nodes, with IDs up to n{MAX_NODES}.")
+        }
         Refused::NoSuchNode(node) => format!("There is no {} in this cluster.", names.node(*node)),
         Refused::AlreadyDown(node) => format!("{} is already down.", names.node(*node)),
         Refused::AlreadyUp(node) => format!("{} is already up.", names.node(*node)),

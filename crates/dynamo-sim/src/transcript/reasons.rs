@@ -7,6 +7,7 @@ use dynamo_core::effect::Refusal;
 use dynamo_core::wire::BadContext;
 use dynamo_core::{BadChange, Value};
 
+use crate::script::MAX_NODES;
 use crate::trace::{Doubt, Ended, Loss, Refused};
 
 pub(super) fn loss(why: Loss) -> &'static str {
@@ -69,6 +70,9 @@ impl std::error::Error for Refused {}
 /// Why a line was refused, in words.
 pub fn refused(why: &Refused) -> String {
     match why {
+        Refused::NoSuchNode(node) if node.0 > MAX_NODES => {
+            format!("a cluster can have at most {MAX_NODES} nodes, with IDs up to n{MAX_NODES}")
+        }
         Refused::NoSuchNode(node) => format!("there is no {node}"),
         Refused::AlreadyDown(node) => format!("{node} is down"),
         Refused::AlreadyUp(node) => format!("{node} is up"),
