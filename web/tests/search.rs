@@ -2,6 +2,7 @@
 
 use std::sync::LazyLock;
 
+use dynamo_lessons::Act;
 use dynamo_lessons::practice::ProblemKind;
 use dynamo_session::address;
 use dynamo_session::course::progress::lessons;
@@ -21,6 +22,7 @@ fn article() -> Vec<Entry> {
     let page = include_str!("../example/chapter.html");
     let asides = r"(?s)^.*<main>|<figure.*?</figure>|<nav.*?</nav>|<thead.*?</thead>|<footer.*|<strong>The price</strong>";
     let main = regex(asides).replace_all(page, "");
+    let main = regex(r"</dt>\s*<dd>").replace_all(&main, ":\t");
     let marked = regex(r#"<h[12](?: id="(\w+)")?>"#).replace_all(&main, "\0$1\n");
     let text = regex("<[^>]*>").replace_all(&marked, "");
     let text = text.replace("&nbsp;", "\u{a0}").replace("&gt;", ">");
@@ -262,6 +264,80 @@ fn a_conclusion_is_found_but_not_quoted() {
     let hits = INDEX.find("clock skew").hits;
     let hit = hits.iter().find(|hit| name(hit) == "lesson 11").unwrap();
     assert!(hit.is_in_conclusion && !hit.passage().contains("skew"), "{hit:?}");
+}
+
+#[test]
+fn a_hit_in_an_answer_quotes_the_question() {
+    for (typed, lesson, question) in [
+        ("clock skew", "lesson 11", "Your turn: make a later write lose"),
+        ("21 hashes", "lesson 13", "How many hashes locate the key?"),
+        ("eggs reappeared", "lesson 9", "What does its merged basket contain besides milk?"),
+        ("mostly between existing nodes", "lesson 4", "from three nodes to four?"),
+    ] {
+        let hits = INDEX.find(typed).hits;
+        let hit = hits.iter().find(|hit| name(hit) == lesson).expect(typed);
+        assert!(hit.is_in_conclusion && hit.passage().ends_with(question), "{hit:?}");
+    }
+}
+
+#[test]
+fn a_quote_names_its_subject() {
+    for (typed, section, subject) in [
+        ("strongly consistent reads", "descendants", "DynamoDB"),
+        ("Multi-Paxos", "descendants", "DynamoDB"),
+        ("rows and columns", "descendants", "Cassandra"),
+        ("Hadoop", "descendants", "Voldemort"),
+        ("opaque values", "need", "Dynamo"),
+        ("ACID", "need", "relational database"),
+    ] {
+        let hits = INDEX.find(typed).hits;
+        let hit = hits.iter().find(|hit| hit.place == Place::Article(section.into())).expect(typed);
+        assert!(hit.passage().contains(subject), "{}", hit.passage());
+    }
+}
+
+#[test]
+fn a_question_about_consistency_finds_eventual_consistency_first() {
+    for typed in ["is dynamo strongly consistent?", "does dynamo offer strong consistency"] {
+        assert_first_term(typed, "eventual consistency");
+    }
+}
+
+#[test]
+fn a_question_in_everyday_words_has_its_answer_among_the_first_three_hits() {
+    for (typed, place) in [
+        ("how does dynamo know a node is dead?", "term failure detection"),
+        ("how is a crashed server noticed", "lesson 16"),
+        ("is dynamo linearizable", "term eventual consistency"),
+        ("how big can a vector clock get?", "term clock truncation"),
+        ("is there a maximum size of a vector clock", "term clock truncation"),
+        ("which hash function is used for keys", "term hash"),
+        ("what hashing algorithm does dynamo use", "term hash"),
+        ("how do I pick R and W", "lesson 6"),
+        ("how to tune R and W", "lesson 6"),
+        ("why not hash mod n", "lesson 4"),
+    ] {
+        assert_among_first(typed, place);
+    }
+}
+
+fn is_instruction(hit: &Hit) -> bool {
+    let Place::Lesson { name, step, .. } = &hit.place else { return false };
+    let lesson = dynamo_lessons::named(name).unwrap().unwrap();
+    // The review questions follow the last step.
+    let is_exercise = lesson.steps.get(*step).is_none_or(|step| matches!(step.act, Act::Goal(_)));
+    is_exercise && !hit.is_in_conclusion
+}
+
+#[test]
+fn the_instructions_of_exercises_rank_last() {
+    let mut count = 0;
+    for typed in ["crash a node", "make a put fail", "suspect a node", "wipe disks", "honey"] {
+        let instructions: Vec<bool> = INDEX.find(typed).hits.iter().map(is_instruction).collect();
+        assert!(instructions.is_sorted(), "{typed}: {:?}", names(typed));
+        count += instructions.iter().filter(|is_instruction| **is_instruction).count();
+    }
+    assert!(count > 0, "an instruction can still be found");
 }
 
 fn from_search(hash: &str) -> Session {

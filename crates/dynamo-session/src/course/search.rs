@@ -53,7 +53,7 @@ pub struct Hit {
     pub place: Place,
     /// What that is called.
     pub title: String,
-    /// The passage that fits best.
+    /// The passage that fits best, or the question if that passage would be its answer.
     pub quote: Vec<Piece>,
     /// Whether a conclusion of the lesson's step fits better than what can be quoted.
     pub is_in_conclusion: bool,
@@ -80,6 +80,8 @@ impl Hit {
 struct Rank {
     /// Whether the query is a term of the glossary, and this is its definition.
     is_definition: bool,
+    /// False if the words are only in the instructions of an exercise, which answer no question.
+    is_explanation: bool,
     score: u32,
     /// Whether the query is its title.
     is_named: bool,
@@ -161,6 +163,7 @@ fn rank(query: &Query, entry: &Entry) -> Option<Rank> {
     let mentions = if heading_weight == entry_weight { 0 } else { mentioning.count() };
     Some(Rank {
         is_definition: is_term && is_named,
+        is_explanation: !entry.is_exercise || is_in_conclusion(query, entry),
         score: entry_weight + best_weight + heading_weight / 2,
         is_named,
         mentions,
@@ -176,22 +179,34 @@ fn is_title(query: &Query, title: &Passage) -> bool {
         && words.all(|(word, is_marked)| is_marked || word.is_filler)
 }
 
-fn hit(query: &Query, entry: &Entry) -> Hit {
+/// The passage that fits best. For a lesson, that may be its aim.
+fn best_passage<'a>(query: &Query, entry: &'a Entry) -> Option<&'a Passage> {
     let weight_of = |passage: &Passage| weight_found(query, once(passage));
-    // The best passage. Of equal ones, `max_by_key` would take the last.
-    let mut quoted = entry.passages.iter().min_by_key(|passage| Reverse(weight_of(passage)));
+    // Of equal passages, `max_by_key` would take the last.
+    let best = entry.passages.iter().min_by_key(|passage| Reverse(weight_of(passage)));
     if let (Place::Lesson { .. }, [_, aim]) = (&entry.place, &entry.headings[..])
-        && quoted.is_none_or(|passage| weight_of(passage) == 0)
-        && weight_of(aim) > 0
+        && weight_of(aim) > best.map_or(0, weight_of)
     {
-        quoted = Some(aim);
+        return Some(aim);
     }
-    let shown_weight = weight_found(query, entry.headings.iter().chain(quoted));
+    best
+}
+
+/// Whether a conclusion fits better than all that a hit could show.
+fn is_in_conclusion(query: &Query, entry: &Entry) -> bool {
+    let shown_weight = weight_found(query, entry.headings.iter().chain(best_passage(query, entry)));
+    entry.conclusions.iter().any(|text| weight_found(query, once(text)) > shown_weight)
+}
+
+fn hit(query: &Query, entry: &Entry) -> Hit {
+    let is_in_conclusion = is_in_conclusion(query, entry);
+    let quoted =
+        if is_in_conclusion { entry.question.as_ref() } else { best_passage(query, entry) };
     Hit {
         place: entry.place.clone(),
         title: entry.title.clone(),
         quote: quoted.map(|passage| pieces(query, passage)).unwrap_or_default(),
-        is_in_conclusion: entry.conclusions.iter().any(|text| weight_of(text) > shown_weight),
+        is_in_conclusion,
     }
 }
 

@@ -1,13 +1,16 @@
 //! What can be found: the terms, the tour, the lessons, the kinds of practice and the examples.
 
 use dynamo_lessons::practice::ProblemKind;
-use dynamo_lessons::{Block, Lesson, plain};
+use dynamo_lessons::{Act, Block, Lesson, LessonStep, plain};
 use dynamo_sim::english;
 
 use super::words::{self, Word};
 use crate::course::progress::lessons;
 use crate::tour::chapter::Chapter;
 use crate::tour::examples::{Example, RUNS};
+
+/// A sentence that begins with one of these has its subject in the sentence before.
+const PRONOUNS: [&str; 7] = ["It ", "Its ", "This ", "That ", "They ", "These ", "Such "];
 
 /// Where a hit leads.
 #[derive(Clone, Debug, PartialEq)]
@@ -60,6 +63,10 @@ pub struct Entry {
     pub(super) passages: Vec<Passage>,
     /// They are matched but never quoted, because they answer a lesson's questions.
     pub(super) conclusions: Vec<Passage>,
+    /// What the conclusions answer. A hit quotes it in their place.
+    pub(super) question: Option<Passage>,
+    /// Whether its passages set a task, and so explain nothing.
+    pub(super) is_exercise: bool,
 }
 
 impl Entry {
@@ -71,6 +78,8 @@ impl Entry {
             headings: vec![Passage::new(title)],
             passages: sentences(text),
             conclusions: Vec::new(),
+            question: None,
+            is_exercise: false,
         }
     }
 
@@ -123,13 +132,14 @@ pub(super) fn course() -> Vec<Entry> {
     entries
 }
 
-/// An entry for each step, and one for the review. Options are left out, because most are false.
+/// An entry for each step and each review question. Options are left out, because most are false.
 fn steps(listed: &dynamo_lessons::Entry, number: usize, lesson: &Lesson) -> Vec<Entry> {
-    let entry = |step: usize, text: &str, conclusions: &str| {
+    let entry = |step: usize, text: &str, question: &str, answer: &[Block]| {
         let place = Place::Lesson { name: listed.name.clone(), number, step };
         let mut entry = Entry::new(place, &lesson.title, text);
         entry.headings.push(Passage::new(&english::capitalized(&listed.aim)));
-        entry.conclusions = sentences(conclusions);
+        entry.question = Some(Passage::new(question));
+        entry.conclusions = sentences(&paragraphs(answer));
         entry
     };
     let mut entries = Vec::new();
@@ -138,16 +148,21 @@ fn steps(listed: &dynamo_lessons::Entry, number: usize, lesson: &Lesson) -> Vec<
         if index == 0 {
             text = paragraphs(&lesson.about) + &text;
         }
-        entries.push(entry(index, &text, &paragraphs(&step.after)));
+        let is_exercise = matches!(step.act, Act::Goal(_));
+        entries.push(Entry { is_exercise, ..entry(index, &text, &question(step), &step.after) });
     }
-    let mut questions = String::new();
-    let mut answers = String::new();
-    for question in &lesson.questions {
-        questions += &paragraphs(question.prompt.get(..1).unwrap_or_default());
-        answers += &paragraphs(&question.answer);
+    for review in &lesson.questions {
+        let prompt = paragraphs(review.prompt.get(..1).unwrap_or_default());
+        let entry = entry(lesson.steps.len(), &prompt, &prompt, &review.answer);
+        entries.push(Entry { is_exercise: true, ..entry });
     }
-    entries.push(entry(lesson.steps.len(), &questions, &answers));
     entries
+}
+
+/// The paragraph in which a step asks its question, or else its title.
+fn question(step: &LessonStep) -> String {
+    let text = paragraphs(&step.text);
+    text.lines().find(|paragraph| paragraph.contains('?')).unwrap_or(&step.title).into()
 }
 
 /// What the problems of a kind ask for.
@@ -163,8 +178,25 @@ fn task(kind: ProblemKind) -> &'static str {
     }
 }
 
+/// Splits paragraphs into passages that name their subject, because each may be quoted alone.
+/// A label before a tab, such as the term of a definition list, begins every passage of its line.
 fn sentences(text: &str) -> Vec<Passage> {
-    text.lines().flat_map(|line| line.split_inclusive(". ")).map(Passage::new).collect()
+    let mut passages = Vec::new();
+    for line in text.lines() {
+        let (label, paragraph) = line.split_once('\t').unwrap_or(("", line));
+        let mut texts: Vec<String> = Vec::new();
+        for sentence in paragraph.split_inclusive(". ") {
+            let refers_back = PRONOUNS.iter().any(|pronoun| sentence.starts_with(pronoun));
+            match texts.last_mut() {
+                Some(previous) if refers_back => previous.push_str(sentence),
+                _ => texts.push(format!("{label} {sentence}")),
+            }
+        }
+        for text in &texts {
+            passages.push(Passage::new(text));
+        }
+    }
+    passages
 }
 
 /// The prose of some blocks, with a line end after each paragraph.
@@ -212,9 +244,12 @@ mod tests {
             let lesson = dynamo_lessons::named(&listed.name).unwrap().unwrap();
             let entries = steps(&listed, 1, &lesson);
             // A short sentence may also stand elsewhere.
-            for answer in sentences(&answers(&lesson)).iter().filter(|it| it.text.len() > 50) {
-                let mut quotable = entries.iter().flat_map(|entry| &entry.passages);
-                assert!(!quotable.any(|it| it.text.contains(&answer.text)), "{}", answer.text);
+            let answers = answers(&lesson);
+            let sentences = answers.lines().flat_map(|line| line.split(". "));
+            for answer in sentences.filter(|sentence| sentence.len() > 50) {
+                let mut quotable =
+                    entries.iter().flat_map(|entry| entry.passages.iter().chain(&entry.question));
+                assert!(!quotable.any(|it| it.text.contains(answer)), "{answer}");
                 count += 1;
             }
         }
