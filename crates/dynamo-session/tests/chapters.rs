@@ -13,7 +13,7 @@ use dynamo_session::tour::suggestion::TourStep;
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{Moment, Time, hold};
 
-use crate::integration::driver::{after, caption, view};
+use crate::integration::driver::{after, caption, command, script, view};
 use expect_test::expect_file;
 use itertools::Itertools;
 
@@ -107,6 +107,29 @@ fn the_same_race_is_stale_with_small_quorums_only() {
         stale.push((get.started.needed, siblings[0].request != put));
     }
     assert_eq!(stale, [(1, true), (2, false)]);
+}
+
+#[test]
+fn the_stale_read_is_shown_after_a_detour_has_ended_the_race() {
+    let mut racing = enter(Chapter::Quorums);
+    while hold::held(&view(&racing)).count() == 0 {
+        racing = after(&racing, Touring::Next);
+    }
+    let (held, _) = hold::held(&view(&racing)).next().expect("a held write");
+    let release = dynamo_session::trace::hold::release(&view(&racing), held).expect("a command");
+    for detour in [Action::in_turn(release), command("crash n3"), command("c2 get basket via n1")] {
+        let mut session = after(&racing, detour);
+        let mut has_stale_read = false;
+        for _ in 0..10 {
+            if session.suggestion().expect("a step").step == TourStep::Repeat {
+                break;
+            }
+            session = after(&session, Touring::Next);
+            assert_true(&session);
+            has_stale_read |= session.document.run.audit().flags().iter().any(|flag| flag.is_stale);
+        }
+        assert!(has_stale_read, "{}", script(&session));
+    }
 }
 
 #[test]

@@ -171,6 +171,9 @@ impl Session {
         match step {
             TourStep::Do(stages) => return self.give(UserInput::Stages(stages)),
             TourStep::Race => return self.race(1, false),
+            TourStep::RaceAgain => {
+                return self.enter_with(Chapter::Quorums, |session| session.race(1, false));
+            }
             TourStep::Repeat => return self.enter_with(Chapter::Quorums, |it| it.race(2, true)),
             // In a new run, the coordinator suspects nobody and tries the put.
             TourStep::TimeOut => return self.enter_with(Chapter::Quorums, Session::time_out),

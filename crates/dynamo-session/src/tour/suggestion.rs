@@ -76,6 +76,8 @@ pub enum TourStep {
     Do(Vec<Vec<Command>>),
     /// Puts with R = W = 1, and holds the write to one replica.
     Race,
+    /// Begins again with that race, after a detour has ended it without a stale read.
+    RaceAgain,
     /// Begins again, and lets a get overtake that write with R = W = 2.
     Repeat,
     /// Begins again, with a put that needs a replica which has just crashed.

@@ -24,6 +24,11 @@ pub(super) fn scene(facts: &Facts) -> Option<Suggestion> {
         let question = "How much faster is a put that waits for only one?";
         return Some(Suggestion::with("put with R = 1 and W = 1", question, TourStep::Race));
     }
+    // The next steps are the remedy for a stale read, so the reader has to have seen one.
+    if r + w <= n && !facts.has_stale_read(EventId(0)) {
+        let question = "What if a get arrives before the last write does?";
+        return Some(Suggestion::with("hold the write again", question, TourStep::RaceAgain));
+    }
     Some(if r + w <= n {
         let question = "What if put and get each wait for two?";
         Suggestion::with("repeat with R = 2 and W = 2", question, TourStep::Repeat)
