@@ -31,7 +31,9 @@ pub(crate) fn MoreBelow(MoreBelowProps { last_selector, text_key }: &MoreBelowPr
     let last_selector = *last_selector;
     let is_cut_off = use_state_eq(|| false);
     let set_cut_off = is_cut_off.setter();
-    use_effect_with((last_selector, text_key.clone()), move |_| {
+    // An observer compares only whole frames, and the button and the text may change in the same one.
+    // So each coming or going of the button starts new observers, which measure once more.
+    use_effect_with((last_selector, text_key.clone(), *is_cut_off), move |_| {
         let measure = Closure::<dyn FnMut()>::new(move || {
             set_cut_off.set(needs_scrolling(last_selector));
         });
