@@ -149,9 +149,39 @@ journey("Next, Play and Space leave a text that is cut off, and PageDown scrolls
   await expect(place).toContainText("· 3 of");
 });
 
+journey("More goes again if the text has become shorter in the frame in which it came", { hash: "#lesson=a-node-leaves&step=3", ...PHONE }, async ({ page }) => {
+  await page.locator(".lesson-answer").first().tap();
+  await button(page, "Next").waitFor();
+  await rested(page);
+  await expect(page.locator(".more-below")).toHaveCount(0);
+  await page.locator(".lesson-end").evaluate((end) => new Promise((resolve) => {
+    const room = end.closest(".pane-body").getBoundingClientRect().bottom - end.getBoundingClientRect().bottom;
+    end.style.translate = `0 ${room + 15}px`;
+    new MutationObserver(() => {
+      if (!document.querySelector(".more-below")) return;
+      end.style.translate = `0 ${room - 10}px`;
+      resolve();
+    }).observe(document.body, { childList: true, subtree: true });
+  }));
+  await expect(page.locator(".more-below")).toHaveCount(0);
+});
+
 journey("on a phone a definition opens in view", { hash: "#chapter=handoff", ...PHONE }, async ({ page }) => {
   await button(page, "replicas").tap();
   await expect(page.getByRole("note")).toBeInViewport(WHOLE);
+});
+
+journey("a definition follows its paragraph, and names its term", { hash: "#chapter=handoff", ...PHONE }, async ({ page }) => {
+  await go(page, "lesson=a-node-leaves&step=4");
+  const paragraph = page.locator(".lesson-body p", { has: button(page, "hinted handoff") });
+  const sentences = await paragraph.textContent();
+  await button(page, "hinted handoff").tap();
+  const note = page.getByRole("note");
+  await expect(note).toContainText(/^Hinted handoff: /);
+  await expect(note).toBeInViewport(WHOLE);
+  assert.equal(await paragraph.textContent(), sentences + await note.textContent());
+  await button(page, "hinted handoff").tap();
+  await expect(paragraph).toHaveText(sentences);
 });
 
 journey("the tour's merge has the text that it covers, and only then", { hash: "#chapter=conflicts", ...PHONE }, async ({ page }) => {

@@ -1,6 +1,7 @@
 //! A term of the glossary, in a lesson or in the tour.
 
 use dynamo_lessons::{Block, Inline, plain, syllabus};
+use dynamo_sim::english;
 use web_sys::Element;
 
 use crate::kit::pane::hidden_below;
@@ -24,8 +25,9 @@ pub(crate) fn Term(TermProps { name, render }: &TermProps) -> Html {
     // The next text may have another term in the same place, which must not appear open.
     let opened = use_state_eq(|| None::<String>);
     let is_open = opened.as_ref() == Some(name);
+    let button = use_node_ref();
     let definition = use_node_ref();
-    use_in_view(&definition, is_open);
+    use_in_view(&button, &definition, is_open);
     let is_known = *use_memo(name.clone(), |name| syllabus::is_term(name));
     // Only an open term is parsed, because the parsers would delay the first screen.
     let open_term = use_memo(is_open.then(|| name.clone()), |name| syllabus::term(name.as_ref()?));
@@ -41,38 +43,50 @@ pub(crate) fn Term(TermProps { name, render }: &TermProps) -> Html {
         (Block::Paragraph(text), None) => plain(text).into(),
         _ => Html::default(),
     };
+    // The definition follows the whole paragraph, so that it splits no sentence.
+    let note = Option::as_ref(&open_term).zip(paragraph_around(&button)).map(|(term, host)| {
+        let note = html! {
+            <span ref={definition} class="term-text" role="note">
+                <b>{ english::capitalized(&term.name) }{ ": " }</b>
+                { for term.text.iter().map(paragraph) }
+                { " " }
+                <a href={format!("./#term={}", words::slug(&term.name))} target="_blank" rel="noopener">{ SEE_AN_EXAMPLE }</a>
+            </span>
+        };
+        yew::create_portal(note, host)
+    });
     html! {
         <span class="term">
-            <button type="button" class="term-name" aria-expanded={is_open.to_string()} {onclick}>{ name }</button>
-            if let Some(term) = &*open_term {
-                <span ref={definition} class="term-text" role="note">
-                    { for term.text.iter().map(paragraph) }
-                    { " " }
-                    <a href={format!("./#term={}", words::slug(&term.name))} target="_blank" rel="noopener">{ SEE_AN_EXAMPLE }</a>
-                </span>
-            }
+            <button ref={button} type="button" class="term-name" aria-expanded={is_open.to_string()} {onclick}>{ name }</button>
+            { note.unwrap_or_default() }
         </span>
     }
 }
 
-/// In a low pane, scrolls a definition into view when it opens.
-#[hook]
-fn use_in_view(definition: &NodeRef, is_open: bool) {
-    let definition = definition.clone();
-    use_effect_with(is_open, move |_| {
-        definition.cast::<Element>().and_then(|definition| reveal(&definition));
-    });
+fn paragraph_around(term: &NodeRef) -> Option<Element> {
+    term.cast::<Element>()?.closest("p, li, div").ok()?
 }
 
-fn reveal(definition: &Element) -> Option<()> {
-    /// The room below it for the button "More", and above it for the term's line; in pixels.
+/// In a low pane, scrolls a definition into view when it opens.
+#[hook]
+fn use_in_view(term: &NodeRef, definition: &NodeRef, is_open: bool) {
+    let term = term.clone();
+    let definition = definition.clone();
+    use_effect_with(is_open, move |_| _ = reveal(&term, &definition));
+}
+
+fn reveal(term: &NodeRef, definition: &NodeRef) -> Option<()> {
+    /// The room below the definition for the button "More", in pixels.
     const BELOW: f64 = 30.0;
-    const ABOVE: f64 = 24.0;
+    let definition = definition.cast::<Element>()?;
     let body = definition.closest(".pane-body").ok()??;
-    let hidden = hidden_below(definition);
-    let top = definition.get_bounding_client_rect().top() - body.get_bounding_client_rect().top();
+    let room_above = |element: &Element| {
+        element.get_bounding_client_rect().top() - body.get_bounding_client_rect().top()
+    };
+    let hidden = hidden_below(&definition);
     // The whole definition matters most, then the term that closes it, then the room below.
-    let distance = (hidden + BELOW).min(top - ABOVE).max(hidden).min(top);
+    let distance = (hidden + BELOW).min(room_above(&term.cast()?)).max(hidden);
+    let distance = distance.min(room_above(&definition));
     body.set_scroll_top(body.scroll_top() + distance.max(0.0).ceil() as i32);
     Some(())
 }
