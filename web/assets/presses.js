@@ -15,7 +15,7 @@
    * finger's target for a power button, which has no label that would tell Crash from Restart.
    */
   const ONCE = "[data-once], .reach";
-  /** The longest time between the presses of a double click, in milliseconds. */
+  /** The longest time between the presses of a double tap, in milliseconds. */
   const INTERVAL = 500;
   /** A finger does not hit the same pixel twice. */
   const SPOT = 16;
@@ -24,7 +24,9 @@
 
   /** @type {Press | undefined} The latest press. */
   let current;
-  /** @type {Press | undefined} The press before it, if the two are a double click. */
+  /** @type {Press | undefined} The last press before it that was not dropped. */
+  let lastCounted;
+  /** @type {Press | undefined} That press, if the two are a double click. */
   let firstOfDouble;
   let isDropped = false;
   let releasedAt = 0;
@@ -75,7 +77,7 @@
   addEventListener("pointerdown", (down) => {
     if (!down.isPrimary) return;
     // A dropped press starts no double click, or someone who keeps clicking would never get through.
-    const lastCounted = isDropped ? firstOfDouble : current;
+    lastCounted = isDropped ? firstOfDouble : current;
     firstOfDouble = lastCounted && isDouble(lastCounted.down, down) ? lastCounted : undefined;
     const control = controlAt(down);
     current = { down, control, label: labelOf(control), isOnStage: isOnStage(down) };
@@ -84,8 +86,11 @@
 
   // Its default action moves the focus, or opens a list.
   addEventListener("mousedown", (event) => {
-    // For a mouse the system has to agree, because its user may have set a shorter interval.
-    if (current?.down.pointerType === "mouse" && event.detail < 2) firstOfDouble = undefined;
+    // For a mouse the system's count decides, because its user may have set another interval. That
+    // count never starts over for someone who keeps clicking, so later clicks go by our own.
+    if (current?.down.pointerType === "mouse" && event.detail <= 2) {
+      firstOfDouble = event.detail === 2 ? lastCounted : undefined;
+    }
     stopIfUnmeant(event);
   }, true);
 

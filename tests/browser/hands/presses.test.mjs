@@ -53,6 +53,37 @@ for (const [device, screen] of Object.entries({ laptop: LAPTOP, phone: PHONE }))
   });
 }
 
+journey("a double click of a mouse may be as slow as the system allows", { hash: "#free", ...LAPTOP }, async ({ page }) => {
+  const hand = await handOn(page);
+  const partition = await reached(page.getByRole("button", { name: /^Partition/ }));
+  await hand.press(partition);
+  await hand.pressAgain(partition, 0.8);
+  assert.deepEqual([await count(page, / cut /g), await count(page, /heal/g)], [1, 0]);
+});
+
+journey("a tap that was aimed at “Skip to the result” does not take the next step", { hash: "#chapter=handoff", ...PHONE }, async ({ page }) => {
+  const hand = await handOn(page);
+  await button(page, "Crash n2 and n3").tap();
+  await button(page, "It succeeds").waitFor();
+  await holdFrames(page);
+  await button(page, "It succeeds").tap();
+  const skip = await centre(button(page, "Skip to the result"));
+  // Time stands still for transitions, so the tap is as early on a slow machine as on a fast one.
+  const protocol = await page.context().newCDPSession(page);
+  await protocol.send("Animation.setPlaybackRate", { playbackRate: 0 });
+  await releaseFrames(page);
+  const next = button(page, "Put with a strict quorum");
+  await next.waitFor();
+  const script = await text(page);
+  await hand.press(skip);
+  assert.equal(await text(page), script);
+
+  await protocol.send("Animation.setPlaybackRate", { playbackRate: 1 });
+  await next.tap({ trial: true });
+  await hand.press(skip);
+  await button(page, "Restart n2 and n3").waitFor();
+});
+
 journey("a double click turns two pages only if Next stays Next, and buys one tip", { hash: "#lesson=a-write-while-a-node-is-dead&step=4", ...LAPTOP }, async ({ page }) => {
   const hand = await handOn(page);
   await button(page, "See what happens").click();

@@ -14,6 +14,7 @@ export async function handOn(page) {
   const protocol = await page.context().newCDPSession(page);
   const isFinger = await page.evaluate(() => matchMedia("(pointer: coarse)").matches);
   let timestamp = 0;
+  let clicks = 0;
   const touch = (type, ...touchPoints) => protocol.send("Input.dispatchTouchEvent", { type, touchPoints, timestamp });
   const mouse = (type, at, clickCount) => protocol.send("Input.dispatchMouseEvent", { type, ...at, button: "left", clickCount, timestamp });
   // Leaves a second after the last event, which is too long for a double click.
@@ -29,13 +30,15 @@ export async function handOn(page) {
   return {
     async press(at) {
       begin();
-      await downAndUp(at, 1);
+      clicks = 1;
+      await downAndUp(at, clicks);
     },
 
-    // The second press of a double click, a pixel beside the first.
+    // A further press a pixel beside the first, which the system counts as part of the same click.
     async pressAgain({ x, y }, seconds = 0.15) {
       timestamp += seconds;
-      await downAndUp({ x: x + 1, y }, 2);
+      clicks += 1;
+      await downAndUp({ x: x + 1, y }, clicks);
     },
 
     async double(at) {

@@ -137,7 +137,7 @@ pub(crate) fn Tour(TourProps { shown, chapter, is_playing, after }: &TourProps) 
     let footer = html! {
         <div class="tour-next">
             <p class="tour-question" data-say="text">{ unbroken(question) }</p>
-            <div class="tour-answers" role={answers.map(|_| "group")} aria-label={answers.map(|_| question)}>
+            <div class={classes!("tour-answers", is_watching.then_some("is-skipping"))} role={answers.map(|_| "group")} aria-label={answers.map(|_| question)}>
                 { for answers.unwrap_or(&[label]).iter().enumerate().map(button) }
             </div>
         </div>
