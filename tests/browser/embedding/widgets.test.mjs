@@ -110,6 +110,22 @@ journey("a widget leads to its first control, and shows the rest of the quorum",
   await expect.poll(() => text(page)).toMatch(/crash D/);
 });
 
+journey("on a phone, a widget with Crash shows the power button of a small tile only on demand", { hash: "?embed&controls=put,crash#open=figure-2&t=end", viewport: { width: 360, height: 500 }, hasTouch: true, isMobile: true }, async ({ page, url }) => {
+  const shown = () => page.locator(".power.corner").evaluateAll((all) =>
+    all.filter((it) => it.checkVisibility({ opacityProperty: true, visibilityProperty: true })).map((it) => it.ariaLabel));
+  const node = page.locator("[data-id='stop.n4']");
+  await node.waitFor();
+  assert.deepEqual(await shown(), []);
+  await node.press("Tab");
+  await expect.poll(shown).toEqual(["Crash D"]);
+  await node.tap();
+  await button(page, "Crash D").tap();
+  await expect.poll(() => text(page)).toMatch(/crash D/);
+
+  await opened(page, url.replace("controls=put,crash", "controls=put&power"));
+  await expect.poll(shown).toHaveLength(7);
+});
+
 journey("the Merkle experiment by itself shows the trees, unless the address has a mode", { hash: "?embed&controls=merkle#free" }, async ({ page, url }) => {
   await expect(page.locator(".views")).toBeVisible();
   await perform(page, "Add keys");

@@ -36,6 +36,7 @@ use crate::kit::hooks::{find, use_media, use_size};
 use crate::kit::prelude::*;
 use crate::lesson::grading::use_grading;
 use crate::panels::bar::use_width;
+use crate::platform::controls::Control;
 use crate::platform::theme::{Theme, use_theme};
 use crate::stage::replay;
 use crate::state::dialogs::Open;
@@ -117,10 +118,12 @@ pub(crate) fn Embed(EmbedProps { session, pictured, shown, open }: &EmbedProps) 
 }
 
 fn class(surface: Surface, layout: &Layout) -> Classes {
+    let has_crash = surface.chosen.is_some_and(|chosen| chosen.has(Control::Crash));
     classes!(
         "is-embed",
         (!surface.commands).then_some("is-read-only"),
         surface.chosen.map(|_| "is-widget"),
+        has_crash.then_some("has-crash"),
         surface.is_figure().then_some("is-figure"),
         layout.is_inviting.then_some("is-inviting")
     )

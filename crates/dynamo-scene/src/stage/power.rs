@@ -40,7 +40,7 @@ pub(super) fn paint_reaches(scene: &Scene<'_>, tiles: &[Tile], items: &mut Vec<I
         let Pick::Node(node) = tile.content.pick else { continue };
         let (_, is_inside) = tile.power();
         // The class `corner` hides the target together with its button.
-        let is_shown = is_inside || scene.has_only_power || scene.pick == Some(&Pick::Node(node));
+        let is_shown = is_inside || scene.pick == Some(&Pick::Node(node));
         let class = if is_shown { "reach" } else { "reach corner" };
         items.push(target(node, REACH_SUFFIX, class.into(), reach(tile).shape(0.0)));
     }
