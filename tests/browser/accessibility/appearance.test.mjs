@@ -57,3 +57,15 @@ journey("a right-to-left value ends on the left, in results and on the ring", FR
     assert.ok(last < first, part);
   }
 });
+
+// A phone keeps `:hover` on the place of the last tap, also for the control that appears there next.
+journey("no style on a phone depends on hovering", { ...FREE, hasTouch: true, isMobile: true }, async ({ page, url }) => {
+  const hoverRules = () => page.evaluate(() => {
+    const applies = (rule) => !rule.media || matchMedia(rule.media.mediaText).matches;
+    const within = (parent) => [...parent.cssRules ?? []].filter(applies).flatMap((rule) => [rule, ...within(rule)]);
+    return [...document.styleSheets].flatMap(within).map((rule) => rule.selectorText ?? "").filter((it) => it.includes(":hover"));
+  });
+  assert.deepEqual(await hoverRules(), []);
+  await page.goto(new URL("chapter.html", url).href, { waitUntil: "networkidle" });
+  assert.deepEqual(await hoverRules(), []);
+});
