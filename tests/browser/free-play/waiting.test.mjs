@@ -1,8 +1,9 @@
 // A long action shows its progress while it waits, and can be stopped.
 import assert from "node:assert/strict";
 import { journey } from "../helpers/journey.mjs";
-import { answer, button, card, notice, seek, text, tool } from "../helpers/page.mjs";
+import { answer, button, card, go, moment, notice, seek, text, tool } from "../helpers/page.mjs";
 import { holdSlices, releaseSlices } from "../helpers/waiting.mjs";
+import { openLatest } from "../helpers/work.mjs";
 
 // Each get asks a replica that no put reaches.
 const pairs = Array.from({ length: 400 }, (_, index) => [
@@ -33,6 +34,44 @@ journey("Stop drops a waiting action and those behind it, and the action can be 
   await why.click();
   await card(page).getByText(/^The network was partitioned\./).waitFor();
   await notice(page).waitFor({ state: "detached" });
+});
+
+journey("a reload keeps a command that still waits", async ({ page }) => {
+  await openStaleReads(page);
+  await holdSlices(page);
+  await answer(page).getByRole("button", { name: /^Why\?/ }).click();
+  await notice(page).getByRole("progressbar").waitFor();
+  await button(page, "Crash a replica").click();
+  await page.reload();
+  await page.waitForFunction(() => globalThis.dynamo?.text);
+  assert.match(await text(page), /crash n\d/);
+});
+
+journey("Back and Your work return to a long run in slices, and at its moment", { hash: "#free" }, async ({ page }) => {
+  await page.evaluate(() => {
+    dynamo.act("workload clients=4 rate=100 length=40s");
+    dynamo.seek(30_000_000);
+    dynamo.act("crash n2");
+  });
+  const { micros } = await moment(page);
+  const returnInSlices = async (back) => {
+    await holdSlices(page);
+    await back();
+    await notice(page).getByRole("progressbar").waitFor();
+    await releaseSlices(page);
+    await notice(page).getByRole("progressbar").waitFor({ state: "detached" });
+    assert.equal((await moment(page)).micros, micros);
+    assert.match(await text(page), /crash n2/);
+  };
+  const leave = async () => {
+    await go(page, "open=figure-2");
+    await page.reload();
+    await page.waitForFunction(() => globalThis.dynamo?.text);
+  };
+  await leave();
+  await returnInSlices(() => openLatest(page));
+  await leave();
+  await returnInSlices(() => page.goBack());
 });
 
 journey("what is typed while a step is being moved stays with that step", async ({ page }) => {

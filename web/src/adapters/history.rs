@@ -12,6 +12,7 @@ use std::rc::Rc;
 use dynamo_session::address::entries::{Browser, Entries, Entry, Place, returned_to};
 use dynamo_session::document::route::Route;
 use dynamo_session::session::{Action, Navigate, Select, Session};
+use dynamo_session::trace::shared::without_waiting;
 use js_sys::Date;
 use tab::{Tab, has_own_history};
 use visits::{OWN_RUN, Visits, run_of, section_of};
@@ -228,7 +229,7 @@ pub(crate) fn use_history(session: &Rc<Session>, dispatch: &Dispatch) {
     let dispatch = dispatch.clone();
     // Unlike `hashchange`, it also fires between two entries with the same address.
     use_window_event("popstate", move |_| {
-        let destination = history.borrow_mut().arrive(&dispatch.session());
+        let destination = without_waiting(|| history.borrow_mut().arrive(&dispatch.session()));
         let Some(Destination { session, has_dialog }) = destination else { return };
         if history.borrow().arrival == Some(Arrival::OtherPlace) {
             dispatch.drop_waiting();

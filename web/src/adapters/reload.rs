@@ -154,6 +154,8 @@ pub(crate) fn use_reload(session: &Rc<Session>, dispatch: &Dispatch) {
         if HAS_STOPPED.get() {
             return;
         }
+        // A command that still waits is the user's work too.
+        dispatch.catch_up();
         let session = dispatch.session();
         dispatch.workspace().close(&session, &location::hash());
         storage::keep_here(MODE, &format!("{}{}", session.mode().name(), Screen::of(&session)));

@@ -3,7 +3,7 @@
 use std::cell::{RefCell, RefMut};
 use std::rc::Rc;
 
-use dynamo_session::session::{Action, Backlog, Reduced, Select, Session};
+use dynamo_session::session::{Action, Backlog, Clock, Reduced, Select, Session};
 use dynamo_session::storage::workspace::Workspace;
 use gloo_timers::callback::Interval;
 use wasm_bindgen::prelude::*;
@@ -76,8 +76,14 @@ impl Dispatch {
 
     /// Applies all waiting actions, however long that takes.
     pub(crate) fn catch_up(&self) {
-        while self.is_waiting() {
-            self.work_on_backlog();
+        loop {
+            if self.is_waiting() {
+                self.work_on_backlog();
+            } else if self.session().has_postponed_actions() {
+                self.dispatch(Clock::LoadOn);
+            } else {
+                return;
+            }
         }
     }
 

@@ -99,7 +99,7 @@ impl Session {
     }
 
     /// Whether an action waits for the end of that work.
-    pub(crate) fn has_postponed_actions(&self) -> bool {
+    pub fn has_postponed_actions(&self) -> bool {
         self.pending.loading.has_waiting_commands()
     }
 

@@ -3,6 +3,7 @@
 use dynamo_session::session::{Author, Navigate, Session};
 use dynamo_session::storage::library::{DocumentKind, DocumentStatus, Listed};
 use dynamo_session::storage::workspace::Workspace;
+use dynamo_session::trace::shared::without_waiting;
 use dynamo_sim::english;
 
 use crate::adapters::{files, library, upkeep};
@@ -139,8 +140,9 @@ fn open_draft(dispatch: &Dispatch, Listed { id, .. }: &Listed) {
 }
 
 fn open(dispatch: &Dispatch, Listed { id, .. }: &Listed) {
-    dispatch
-        .change(&|workspace, session| workspace.open(session, id).reduce(Author::ShowQuestions));
+    dispatch.change(&|workspace, session| {
+        without_waiting(|| workspace.open(session, id).reduce(Author::ShowQuestions))
+    });
 }
 
 fn present(dispatch: &Dispatch, Listed { id, .. }: &Listed) {
