@@ -101,6 +101,13 @@ fn the_users_run_is_named_by_the_setting_of_the_request() {
 }
 
 #[test]
+fn the_heading_of_a_replay_does_not_state_the_result_of_the_own_run() {
+    let session = clicked(&["set mode=strict", "crash n3", "crash n2", "c1 put basket milk"]);
+    let sloppy = choice(&session, "c1.1", "the quorum had been sloppy").premise;
+    assert_says(&shown(&replayed(&session, &sloppy)), "Your result changes: put A. In the replay");
+}
+
+#[test]
 fn the_replay_opens_at_the_request_and_says_whether_it_differs() {
     let put = "c1 put basket milk";
     let session = clicked(&[put, "crash n3", "crash n2", put, "c1 get basket"]);

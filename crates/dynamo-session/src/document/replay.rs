@@ -13,7 +13,7 @@ mod without;
 
 use dynamo_core::{Key, RequestId};
 use dynamo_explain::phrases::Names;
-use dynamo_explain::steps::{RunStep, lines};
+use dynamo_explain::steps::{RunStep, StepSubject, lines};
 use dynamo_sim::sliced::Slicer;
 use dynamo_sim::{Moment, Time, View, reach};
 use itertools::Itertools;
@@ -153,12 +153,18 @@ async fn turns(runs: &[SharedRun; 2], is_left_out: &[bool], slicer: &Slicer) -> 
 
 /// The label of a step, with the letter of its version if it is a put.
 fn label(run: &SharedRun, step: &RunStep) -> String {
+    // It names the step in both runs, so it must not state the result of one.
+    let label = match step.subject {
+        StepSubject::PutFailed | StepSubject::PutTimedOut => "put",
+        StepSubject::GetFailed | StepSubject::Siblings => "get",
+        _ => &step.label,
+    };
     let puts = run.index().puts(step.key.as_ref());
     match puts.iter().position(|put| step.requests == [*put]) {
         Some(number) => {
-            format!("{} {}", step.label, Names::of_run(&run.get()).version(puts[number], number))
+            format!("{label} {}", Names::of_run(&run.get()).version(puts[number], number))
         }
-        None => step.label.clone(),
+        None => label.into(),
     }
 }
 
