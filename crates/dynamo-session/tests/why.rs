@@ -209,6 +209,13 @@ fn a_rejected_put_waits_for_nobody() {
 }
 
 #[test]
+fn a_node_that_has_forwarded_a_put_has_asked_a_replica() {
+    let lines = ["set mode=strict", "set w=3", "crash n1", "c1 put basket milk via n5"];
+    let text = explanation(&clicked(&lines), "c1.1");
+    assert_says(&text, "to n1 down\nAnother node coordinates: n5 then rejected it");
+}
+
+#[test]
 fn a_forward_that_follows_a_rejection_is_no_timeout() {
     let put = "c1 put user:42 v";
     let grown = ["join n6", "join n7", "replicas 5", "set w=4", put];

@@ -76,7 +76,12 @@ impl Writer<'_> {
         (step.state, step.record) = (State::Done, Some(attempt.began));
         if has_rejected(attempt) {
             step.state = State::Failed;
-            step.say("{} rejected it without asking a replica", &[coordinator]);
+            // A forward has asked a replica already.
+            let template = match self.has_forwarded(attempt.coordinator) {
+                true => "{} then rejected it",
+                false => "{} rejected it without asking a replica",
+            };
+            step.say(template, &[coordinator]);
             let mut avoided = self.primaries.clone();
             for claim in &self.failure {
                 if let Claim::Skipped { node, .. } = claim
