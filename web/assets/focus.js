@@ -56,6 +56,9 @@
 
   /** The candidates for a focus that was lost, the best first. */
   function* successors() {
+    // A new layout, as after a turn of the phone, may have replaced a field by its like.
+    const replacement = document.getElementById(path[0].part.id);
+    if (replacement) yield replacement;
     const layer = path.find(({ part }) => part.matches(LAYERS))?.part;
     // Not after a click: Space would then press the button instead of playing.
     if (layer && !isUsable(layer) && !isPointer) yield* trail.toReversed();

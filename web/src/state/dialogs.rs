@@ -40,6 +40,14 @@ pub(crate) struct Proposal {
     pub values: [String; 2],
 }
 
+impl Proposal {
+    /// Tells a draft of this proposal from that of another.
+    fn prefix(&self) -> String {
+        let [one, other] = &self.values;
+        format!("{}\0{one}\0{other}\0", self.key.as_str())
+    }
+}
+
 /// The title and the description of an embed.
 pub(crate) type EmbedTexts = [String; 2];
 
@@ -48,8 +56,9 @@ pub(crate) type EmbedTexts = [String; 2];
 pub(crate) struct Dialogs {
     open: Option<Open>,
     last_closed: Option<Open>,
-    /// What the user has made of a proposal, and has not put yet.
-    edited: Option<(Proposal, [String; 2])>,
+    /// What the user has made of a proposal, and has not put yet. It is one text, so that a reload
+    /// can keep it: the proposal's [`Proposal::prefix`], then the two values with a NUL between them.
+    pub conflict_draft: String,
     /// What they have made of the texts that Share proposes for the embed of a lesson.
     retitled: Option<(EmbedTexts, EmbedTexts)>,
 }
@@ -81,20 +90,21 @@ impl Dialogs {
 
     /// The values of a proposal, with the user's edits.
     pub(crate) fn conflict_values(&self, proposal: &Proposal) -> [String; 2] {
-        match &self.edited {
-            Some((edited, values)) if edited == proposal => values.clone(),
-            _ => proposal.values.clone(),
+        let edited = self.conflict_draft.strip_prefix(&proposal.prefix());
+        match edited.and_then(|values| values.split_once('\0')) {
+            Some((one, other)) => [one.into(), other.into()],
+            None => proposal.values.clone(),
         }
     }
 
     /// Keeps the user's edits, because Back or Escape may close the dialog by accident.
-    pub(crate) fn edit_conflict(&mut self, proposal: Proposal, values: [String; 2]) {
-        self.edited = Some((proposal, values));
+    pub(crate) fn edit_conflict(&mut self, proposal: &Proposal, [one, other]: [String; 2]) {
+        self.conflict_draft = format!("{}{one}\0{other}", proposal.prefix());
     }
 
     /// Forgets those edits.
     pub(crate) fn forget_conflict(&mut self) {
-        self.edited = None;
+        self.conflict_draft.clear();
     }
 
     /// The texts of an embed, with the user's edits of the proposed ones.

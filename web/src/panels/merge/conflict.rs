@@ -65,7 +65,7 @@ pub(crate) fn ConflictDialog(
         let oninput = on_type(move |text| {
             let mut both = dispatch.dialogs().conflict_values(&proposal);
             both[side] = text;
-            dispatch.dialogs().edit_conflict(proposal.clone(), both);
+            dispatch.dialogs().edit_conflict(&proposal, both);
             render.force_update();
         });
         let error = values[side].as_ref().err().map(String::as_str);
