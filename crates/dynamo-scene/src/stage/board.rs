@@ -34,8 +34,8 @@ pub(super) struct Board {
     pub key: Area,
     /// The label of its conflict.
     pub conflict: Option<Area>,
-    /// The labels of the other keys.
-    pub other_keys: Vec<(Key, Area)>,
+    /// The labels of the keys on the ring.
+    pub key_labels: Vec<(Key, Area)>,
     /// The ways of the messages in flight, and all other lines of One key.
     pub waits: Vec<Item>,
     pub lines: Vec<Item>,
@@ -50,7 +50,7 @@ impl Board {
         let (plan, quorum) = (scene.plan, Quorum::of(scene.view, trail));
         let mut board =
             Board { tiles: tiles::of(scene, trail, quorum.as_ref()), ..Board::default() };
-        let Board { tiles, labels, lines, waits, heal: button, key, other_keys, .. } = &mut board;
+        let Board { tiles, labels, lines, waits, heal: button, key, key_labels, .. } = &mut board;
         let mut room = Room::new(plan, tiles.iter().map(|it| it.area).chain(plan.line).collect());
         let marker = keys::paint_marker(scene, &mut room, labels);
         // A press finds a message of a crowd by the usual sizes.
@@ -93,7 +93,7 @@ impl Board {
         tiles::conditions::paint(scene, tiles, &mut room, labels);
         paths::paint_names(scene, trail, &mut room, labels);
         scale::paint_notes(scene, &mut room, labels);
-        *other_keys = keys::paint_labels(scene, marker.at, &mut room, labels);
+        *key_labels = keys::paint_labels(scene, marker.at, &mut room, labels);
         labels::paint(scene, tiles, &mut room, labels);
         Board { quorum, conflict: headline.conflict, taken: room.into_taken(), ..board }
     }

@@ -33,14 +33,16 @@ pub(super) fn paint(scene: &Scene<'_>, board: &Board, items: &mut Vec<Item>) {
         items.extend(board.stops());
         Spokes::of(scene, placement).paint_stops(scene, items);
     } else if let (Some(key), Some(walk)) = (scene.focus, &scene.walk) {
-        for (key, area) in &board.other_keys {
-            let title = format!("Key {}", phrases::shortened(key.as_str(), 40));
-            items.push(stop(
-                format!("stop.key.{key}"),
-                area.at_least((24.0, 24.0)),
-                Pick::Key(key.clone()),
-                title,
-            ));
+        for (labelled, area) in &board.key_labels {
+            let area = area.at_least((24.0, 24.0));
+            let pick = Pick::Key(labelled.clone());
+            if labelled != key {
+                let title = format!("Key {}", phrases::shortened(labelled.as_str(), 40));
+                items.push(stop(format!("stop.key.{labelled}"), area, pick, title));
+            } else if scene.has_power {
+                // Otherwise a finger on this label could reach a power button.
+                items.push(Item::new("key.target", "reach", area.shape(0.0)).picking(pick));
+            }
         }
         let title = descriptions::key_position(scene.view, key, walk);
         items.push(stop(

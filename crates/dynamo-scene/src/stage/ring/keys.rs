@@ -147,7 +147,7 @@ pub(in crate::stage) fn paint_marker(
 }
 
 /// Says what the marker is, and names the other keys while they are few. Returns the areas of
-/// those names.
+/// all these labels.
 pub(in crate::stage) fn paint_labels(
     scene: &Scene<'_>,
     marker: Point,
@@ -173,6 +173,7 @@ pub(in crate::stage) fn paint_labels(
             })
         })
     };
+    let mut areas = Vec::new();
     if let Some(key) = scene.focus {
         let name = isolated(key.as_str());
         let texts = match view.ring.is_key_placed(key) {
@@ -186,12 +187,14 @@ pub(in crate::stage) fn paint_labels(
             &texts[if is_roomy { 0 } else { texts.len() - 1 }..],
             SMALLEST * REGULAR,
         );
-        items.extend(label.map(|(_, text)| Item::new("key.hash", "note plain", text)));
+        if let Some((area, text)) = label {
+            items.push(Item::new("key.hash", "note plain", text));
+            areas.push((key.clone(), area));
+        }
     }
     let mut covered: Vec<Area> =
         plan.nodes.keys().filter_map(|node| plan.port((*node).into())).collect();
     covered.push(Area::new(marker, DOT));
-    let mut areas = Vec::new();
     for key in named(scene) {
         let exact = angle(scene, key);
         let is_free = |area: &Area| covered.iter().all(|other| !other.overlaps(&area.grown(2.0)));
