@@ -299,6 +299,9 @@ impl Steps {
                 if let Some(text) = noted.filter(|it| !it.is_empty()) {
                     return Some(Caption { id, text, is_narrated: true });
                 }
+                if step.is_some_and(|step| self.has_fault_ended(run, step, view.moment)) {
+                    return None;
+                }
                 let mut text = match self.ending(id) {
                     Some(ending) => ending.sentence(view),
                     None => sentence(trace, audit, naming, step, id)?,
@@ -312,6 +315,25 @@ impl Steps {
                 Some(Caption { id, text, is_narrated: false })
             },
         )
+    }
+
+    /// Whether a later step has ended a fault of this one, or a part of it. Playback can hold a
+    /// caption for longer than that fault lasts.
+    fn has_fault_ended(&self, run: &Run, step: &RunStep, now: Moment) -> bool {
+        let command = |id: &EventId| match &run.trace().get(*id)?.event {
+            TraceEvent::CommandApplied { command, .. } => Some(command),
+            _ => None,
+        };
+        let later_steps = self.all().get(self.over(step.end)..self.over(now)).unwrap_or_default();
+        for fault in step.commands.iter().filter_map(command) {
+            for later in later_steps {
+                let mut commands = later.commands.iter().filter_map(command);
+                if commands.any(|it| it.ends(fault, &run.script().setup)) {
+                    return true;
+                }
+            }
+        }
+        false
     }
 
     /// An author's caption stays for its whole step, and so through the passages in it.

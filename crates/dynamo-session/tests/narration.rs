@@ -1,20 +1,23 @@
 //! Captions are few and short, can be read, agree with the drawn state, and contain no script syntax.
 #![cfg(not(target_arch = "wasm32"))]
 
+use dynamo_analysis::overview::Mode;
 use dynamo_core::{Key, NodeId};
 use dynamo_explain::steps::{Caption, Cue};
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::document::player::Speed;
-use dynamo_session::session::{Action, Clock, Navigate, Playback, Session, Stored};
+use dynamo_session::session::{
+    Action, Clock, Navigate, Playback, Select, Session, Stored, UserInput,
+};
 use dynamo_session::shown::ring_data::RingData;
 use dynamo_session::tour::examples::RUNS;
 use dynamo_session::trace::order::Way;
 use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::script::SETTINGS;
 use dynamo_sim::trace::EventId;
-use dynamo_sim::{Time, View};
+use dynamo_sim::{Moment, Time, View};
 
-use crate::integration::driver::{cluster, view};
+use crate::integration::driver::{cluster, opened, view};
 
 const FRAME: f64 = 1000.0 / 60.0;
 
@@ -318,4 +321,33 @@ fn after_a_wipe_and_restart_a_get_comes_before_anti_entropy() {
         assert!(caption(&session).contains(words), "{}", caption(&session));
     }
     assert!(stores_basket(&session, 3));
+}
+
+#[test]
+fn a_caption_does_not_outlast_its_fault() {
+    let at = |lines: &str, millis: u64| {
+        opened(&format!("setup nodes=5\nat 0s workload rate=20 length=unlimited\n{lines}"))
+            .reduce(Select::Mode(Mode::Key))
+            .reduce(Playback::Seek(Moment::at(Time(millis * 1_000))))
+    };
+    let play_to = |mut session: Session, millis: u64| {
+        while session.playhead().time < Time(millis * 1_000) {
+            assert!(session.player.is_playing());
+            session = session.reduce(Clock::Tick(FRAME));
+        }
+        session
+    };
+    for (faults, remedy, words) in [
+        ("at 1s crash n2\nat 1s cut n1 n2 c1 from n3 n4 n5 c2", "heal", "separates"),
+        ("at 1s crash n3", "restart n3", "crashes"),
+    ] {
+        let scripted = at(&format!("{faults}\nat 1200ms {remedy}"), 900).reduce(Playback::Toggle);
+        let scripted = play_to(scripted, 1_100);
+        assert!(caption(&scripted).contains(words), "{}", caption(&scripted));
+        let recovered = at(faults, 1_100).reduce(Action::InTurn(UserInput::Recover));
+        for session in [recovered, scripted] {
+            let text = caption(&play_to(session, 1_250));
+            assert!(!text.is_empty() && !text.contains(words), "{text}");
+        }
+    }
 }
