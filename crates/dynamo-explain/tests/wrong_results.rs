@@ -92,3 +92,20 @@ fn a_wiped_hint_is_not_said_to_await_its_handoff() {
     );
     assert_says(&text, "The hint for n2 was lost from the disk of n4.");
 }
+
+#[test]
+fn a_lost_write_is_explained_by_who_had_stored_it() {
+    for (lines, holders) in [
+        ("w=1 mode=strict / cut n1 c1 from n2 n3 n4 n5 / put basket milk via n1 / wipe n1", "n1"),
+        // The disk is wiped before the acknowledgement arrives.
+        (
+            "w=1 mode=strict / at 0s cut n1 c1 from n2 n3 n4 n5 \
+             / at 0s link n1 to c1 latency=constant-100ms / at 0s c1 put basket milk via n1 \
+             / at 50ms wipe n1",
+            "n1",
+        ),
+        ("/ put basket milk w=3 / wipe n1 n2 n3", "n1, n2 and n3"),
+    ] {
+        assert_says(&why(lines), &format!("A was lost: only {holders} had stored it."));
+    }
+}

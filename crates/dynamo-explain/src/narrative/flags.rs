@@ -60,7 +60,7 @@ fn why(
         let (opening, _) = opening::of_diagnosis(run.trace(), view, flag, &diagnosis);
         (opening, diagnosis.causes)
     } else {
-        (opening::of_flag(view, flag, &[]), causes_of_flag(run, audit, (view, known), flag))
+        (opening::of_flag(view, flag), causes_of_flag(run, audit, (view, known), flag))
     };
     let notes = notes(run.trace(), view, &causes, &version);
     [opening].into_iter().chain(notes.iter().map(Note::sentence)).collect()

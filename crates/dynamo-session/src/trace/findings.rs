@@ -162,7 +162,7 @@ impl Findings {
         let flag = run.audit().flags().iter().rfind(is_about)?.clone();
         let Some(diagnosis) = run.kept_diagnosis(&Question::Event(flag.event)) else {
             self.unexplained = Some(flag.event);
-            return Some(opening::of_flag(view, &flag, &[]));
+            return Some(opening::of_flag(view, &flag));
         };
         Some(opening::of_diagnosis(run.get().trace(), view, &flag, &diagnosis).0)
     }

@@ -6,9 +6,9 @@ use dynamo_analysis::account::Origin;
 use dynamo_check::audit::{Anomaly, Audit, Flag};
 use dynamo_check::diagnosis::{Cause, Diagnosis};
 use dynamo_core::ring::Replica;
-use dynamo_core::{NodeId, RequestId};
+use dynamo_core::{NodeId, Outcome, RequestId, Versions};
 use dynamo_sim::trace::Trace;
-use dynamo_sim::{View, english};
+use dynamo_sim::{TraceEvent, View, english};
 
 use super::faults;
 use crate::steps::naming::{Naming, Style};
@@ -23,24 +23,21 @@ pub fn of_diagnosis(
     flag: &Flag,
     diagnosis: &Diagnosis,
 ) -> (String, Vec<Origin>) {
-    let Some(faults) = faults::describe(trace, view, flag, &diagnosis.faults) else {
-        return (of_flag(view, flag, &diagnosis.causes), Vec::new());
-    };
     let result = result(view, flag);
-    let text = match mechanism(view, &diagnosis.causes) {
-        Some(mechanism) => format!("{}. So {result}: {mechanism}.", faults.text),
-        None => format!("{}. So {result}.", faults.text),
-    };
-    (text, faults.origins)
+    let mechanism = mechanism(trace, view, flag, &diagnosis.causes);
+    match (faults::describe(trace, view, flag, &diagnosis.faults), mechanism) {
+        (Some(faults), Some(mechanism)) => {
+            (format!("{}. So {result}: {mechanism}.", faults.text), faults.origins)
+        }
+        (Some(faults), None) => (format!("{}. So {result}.", faults.text), faults.origins),
+        (None, Some(mechanism)) => (format!("{result} because {mechanism}."), Vec::new()),
+        (None, None) => (result + ".", Vec::new()),
+    }
 }
 
-/// A wrong result, with the first cause of its diagnosis.
-pub fn of_flag(view: &View, flag: &Flag, causes: &[Cause]) -> String {
-    let result = result(view, flag);
-    match mechanism(view, causes) {
-        Some(mechanism) => format!("{result} because {mechanism}."),
-        None => result + ".",
-    }
+/// A wrong result that has no diagnosis.
+pub fn of_flag(view: &View, flag: &Flag) -> String {
+    result(view, flag) + "."
 }
 
 /// A wrong result as a clause, which starts with the name of its client.
@@ -56,9 +53,51 @@ pub(crate) fn result(view: &View, flag: &Flag) -> String {
     }
 }
 
-fn mechanism(view: &View, causes: &[Cause]) -> Option<String> {
+fn mechanism(trace: &Trace, view: &View, flag: &Flag, causes: &[Cause]) -> Option<String> {
     let moved = || causes.contains(&Cause::RingChanged).then(|| REPLICAS_CHANGED.into());
-    causes.iter().find_map(|cause| kind_of(view, cause, causes)).or_else(moved)
+    let reason = |cause| match repeats_result(flag, cause) {
+        true => only_holders(trace, view, flag),
+        false => kind_of(view, cause, causes),
+    };
+    causes.iter().find_map(reason).or_else(moved)
+}
+
+/// Why the loss of some disks was enough to lose a write: no other node had stored it.
+fn only_holders(trace: &Trace, view: &View, flag: &Flag) -> Option<String> {
+    let began = view.requests.get(&flag.write)?.event;
+    let has_write = |versions: &Versions| versions.dot_of(flag.write).is_some();
+    let mut holders = BTreeSet::new();
+    trace.show(began.0 as usize, flag.event.0 as usize, |_, record| match &record.event {
+        TraceEvent::DiskCompleted {
+            node,
+            outcome: Outcome::Updated { versions, .. } | Outcome::Merged { versions, .. },
+            ..
+        } if has_write(versions) => {
+            holders.insert(*node);
+        }
+        // A write can reach the disk while its node crashes.
+        TraceEvent::DiskChanged { node, slots, .. }
+            if slots.iter().any(|(_, left)| left.as_ref().is_some_and(has_write)) =>
+        {
+            holders.insert(*node);
+        }
+        _ => {}
+    });
+    (!holders.is_empty()).then(|| format!("only {} had stored it", names(view, &holders)))
+}
+
+fn names(view: &View, nodes: &BTreeSet<NodeId>) -> String {
+    english::listed(&Vec::from_iter(nodes.iter().map(|node| view.name(*node))))
+}
+
+/// That disks lost a write explains a read, but only repeats that the write was lost.
+fn repeats_result(flag: &Flag, cause: &Cause) -> bool {
+    match cause {
+        Cause::DiskLost { put, .. } | Cause::SuccessorLost { put, .. } => {
+            flag.anomaly == Anomaly::LostWrite && *put == flag.write
+        }
+        _ => false,
+    }
 }
 
 /// How lost copies of a put led to the result. The faults before it only say who lost data.
@@ -87,25 +126,22 @@ fn lost_copies(view: &View, put: RequestId, causes: &[Cause]) -> String {
     }
     losers.retain(|node| !hint_holders.contains(node));
 
-    let names = |nodes: &BTreeSet<NodeId>| {
-        english::listed(&Vec::from_iter(nodes.iter().map(|node| view.name(*node))))
-    };
     let mut clauses = Vec::new();
     if !losers.is_empty() {
         let version = Naming::new(view, Style::Tombstones).of_put(put);
         let verb =
             if losers.is_subset(&responders) { "responded after losing" } else { "had lost" };
-        clauses.push(format!("{} {verb} {version}", names(&losers)));
+        clauses.push(format!("{} {verb} {version}", names(view, &losers)));
     }
     match hint_owners.len() {
         0 => {}
-        1 => clauses.push(format!("the hint for {} was lost", names(&hint_owners))),
-        _ => clauses.push(format!("the hints for {} were lost", names(&hint_owners))),
+        1 => clauses.push(format!("the hint for {} was lost", names(view, &hint_owners))),
+        _ => clauses.push(format!("the hints for {} were lost", names(view, &hint_owners))),
     }
     if let Some(r) = small_r
         && !responders.is_empty()
     {
-        clauses.push(format!("R = {r} let the get wait only for {}", names(&responders)));
+        clauses.push(format!("R = {r} let the get wait only for {}", names(view, &responders)));
     }
     clauses.join(", and ")
 }
