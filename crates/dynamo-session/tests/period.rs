@@ -147,3 +147,11 @@ fn an_unknown_period_in_a_link_lists_the_known_ones() {
     let notice = with_options(at(5), "#free&period=fault-0").notice.clone().expect("a notice");
     assert!(notice.text.contains("latest, all, fault-1"), "{}", notice.text);
 }
+
+#[test]
+fn the_axis_of_unlimited_traffic_covers_the_whole_script() {
+    for (lines, end) in [("at 5s crash n1", 30), ("at 45s crash n1", 60), ("until 120s", 120)] {
+        let session = opened(&format!("at 0s workload rate=1 length=unlimited\n{lines}"));
+        assert_eq!(report(&session).end, seconds(end), "{lines}");
+    }
+}

@@ -83,6 +83,17 @@ impl PartialEq for Report {
     }
 }
 
+/// The latest time that a script names. The time bar must reach it before playback has.
+fn scripted_end(script: &Script) -> Time {
+    let mut end = script.until.unwrap_or_default();
+    for line in &script.lines {
+        if let Trigger::At(moment) = line.trigger {
+            end = end.max(moment.time);
+        }
+    }
+    end
+}
+
 /// The runs in the order in which they are drawn, and the index of the shown one.
 fn runs(session: &Session) -> (Vec<SharedRun>, usize) {
     let other = session.run_beside();
@@ -113,6 +124,7 @@ impl Report {
         // Live traffic has no end, so its chart reaches as far as it has been watched.
         let is_live = workloads(run.script()).any(Workload::is_unlimited);
         let planned = (!is_live || document.has_planned_end()).then(|| run.script().horizon());
+        let scripted = scripted_end(run.script());
         drop(run);
         let (of, shown) = runs(session);
         let is_same = |one: &SharedRun, other: &SharedRun| one.is_same_run(other);
@@ -132,7 +144,8 @@ impl Report {
         let Extent { now, until, .. } = extent;
         let mut spans = SPANS.into_iter().map(|seconds| Time(seconds * 1_000_000));
         let planned_end = planned.filter(|end| until <= *end && now <= *end);
-        let axis_end = planned_end.or_else(|| spans.find(|end| *end > until)).unwrap_or(until);
+        let has_room = |end: &Time| *end > until && *end >= scripted;
+        let axis_end = planned_end.or_else(|| spans.find(has_room)).unwrap_or(until);
         let axis_end = axis_end.max(Time(1));
         Some(Rc::new(Report::new(session, (of, shown), extent, axis_end, last.as_deref())))
     }
