@@ -218,6 +218,7 @@ impl Session {
         let may_leave_slide = self.is_lecture() && action.may_leave_slide();
         let retry_after_lecture = may_leave_slide.then(|| action.clone());
         let keeps_layers = action.keeps_layers();
+        let goes_back = action.goes_back();
 
         let mut next = self.interrupted(action.interrupts());
         if action.is_control() {
@@ -239,6 +240,9 @@ impl Session {
         next = next.finish(self);
         if keeps_layers {
             next = next.with_layers_of(self);
+        }
+        if !goes_back {
+            next.stay_in_sample_run(self);
         }
         (next, outcome)
     }

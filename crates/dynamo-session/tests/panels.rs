@@ -1,15 +1,20 @@
 //! One panel is visible, and closing it returns to what it covered.
 
 use dynamo_analysis::causality::Question;
+use dynamo_analysis::overview::Mode;
 use dynamo_analysis::pick::Pick;
 use dynamo_core::NodeId;
 use dynamo_lessons::Tab;
+use dynamo_session::commands::what_if::WhatIf;
 use dynamo_session::selection::panel::Panel;
 use dynamo_session::selection::tool::Tool;
-use dynamo_session::session::{Explain, Jump, Playback, Select, Session};
+use dynamo_session::session::{
+    Action, Explain, Jump, Navigate, Playback, Replaying, Select, Session,
+};
+use dynamo_session::trace::order::Way;
 use dynamo_sim::trace::EventId;
 
-use super::driver::command;
+use super::driver::{command, opened};
 
 const NODE: Option<Pick> = Some(Pick::Node(NodeId(1)));
 const WHY: Explain = Explain::Why(Question::Event(EventId(3)));
@@ -69,5 +74,28 @@ fn a_panel_fills_the_window_until_a_command_needs_the_ring() {
         assert!(session.selection.fills_window());
         assert!(!session.reduce(command("set w=1")).selection.fills_window());
         assert!(!session.reduce(Select::Close).selection.fills_window());
+    }
+}
+
+#[test]
+fn the_laboratory_covers_a_sample_run_only_when_the_user_goes_back() {
+    let sample = opened("setup nodes=3\nat 0s workload rate=10 keys=2 length=1s\nuntil 2s")
+        .reduce(Jump::ToResult)
+        .reduce(Select::Tool(Some(Tool::Laboratory)))
+        .reduce(WHY);
+    assert_eq!(sample.selection.panel(), Panel::Why);
+
+    let onward: [Action; 5] = [
+        Replaying::Open(WhatIf::new(vec![("w", "3".into())])).into(),
+        command("c1 put basket milk"),
+        Playback::Advance(Way::Forward).into(),
+        Select::Mode(Mode::Keys).into(),
+        Navigate::Reset.into(),
+    ];
+    for action in onward {
+        assert_eq!(sample.reduce(action.clone()).selection.panel(), Panel::View, "{action:?}");
+    }
+    for back in [Select::Close, Select::CloseWhy, Select::Tool(Some(Tool::Laboratory))] {
+        assert_eq!(sample.reduce(back).selection.panel(), Panel::Tool(Tool::Laboratory));
     }
 }

@@ -115,6 +115,20 @@ journey("the inputs of the advice are checked, and travel in a link", { hash: "#
   assert.equal(await other.getByLabel("Nodes", { exact: true }).inputValue(), "5");
 });
 
+journey("a replay of a sample run is visible, and Back returns to the advice", { hash: "#tune&nodes=3&percentile=95", ...SLOW }, async ({ page }) => {
+  await finished(page);
+  await press(page, "Add a candidate");
+  const lost = grid(page).getByRole("row", { name: /^Lost disk/ }).getByRole("button", { name: /writes lost/ });
+  await lost.waitFor(SLOW);
+  await finished(page);
+  await lost.click();
+  await card(page).getByRole("button", { name: /^W had been/ }).click();
+  await notice(page).getByText("In the replay").waitFor();
+  assert.equal(await room(page).isVisible(), false);
+  await page.goBack();
+  await lost.waitFor(SLOW);
+});
+
 journey("a candidate gets a column, survives a reload, and can be removed", { hash: "#tune&nodes=2&percentile=95", ...SLOW }, async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 641 });
   await finished(page);

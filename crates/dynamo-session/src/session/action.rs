@@ -126,6 +126,12 @@ impl Action {
         matches!(self, Action::Author(Author::Title { .. }))
     }
 
+    /// Whether it asks for what lies beneath an explanation or an inspector.
+    pub(super) fn goes_back(&self) -> bool {
+        use Select::{Close, CloseWhy, Pick, Tool};
+        matches!(self, Action::Undo | Action::Select(Close | CloseWhy | Pick(None) | Tool(_)))
+    }
+
     pub(super) fn interrupts(&self) -> Interrupts {
         use Action::*;
         match self {

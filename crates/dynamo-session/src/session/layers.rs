@@ -157,6 +157,17 @@ impl Session {
         })
     }
 
+    /// The Laboratory waits beneath the explanation of a sample run. A replay, a command or a step
+    /// closes that explanation, so the Laboratory must close too, or it would cover their result.
+    pub(super) fn stay_in_sample_run(&mut self, before: &Session) {
+        let laboratory = Panel::Tool(Tool::Laboratory);
+        let was_covered = before.selection.tool == Some(Tool::Laboratory)
+            && before.selection.panel() != laboratory;
+        if was_covered && self.selection.panel() == laboratory {
+            self.selection_mut().tool = None;
+        }
+    }
+
     /// The state in which the layers that have closed since `before` are open again.
     pub(super) fn with_layers_of(self, before: &Session) -> Session {
         let open = self.layers();
