@@ -60,7 +60,8 @@ fn grid(advice: &Advice) -> String {
             lines.push(latencies);
         }
     }
-    aligned(&lines)
+    let note = advice.grid_note.map(|note| format!("{note}\n"));
+    aligned(&lines) + &note.unwrap_or_default()
 }
 
 fn harms_text(outcome: &CellOutcome) -> String {

@@ -27,6 +27,8 @@ pub struct Advice {
     pub candidates: Vec<Pick>,
     /// The failures of the grid.
     pub failures: Vec<&'static str>,
+    /// Why cells can show another percentile than the chosen one.
+    pub grid_note: Option<&'static str>,
     /// What the model does differently from a real system.
     pub differences: Vec<&'static str>,
     /// What the real system needs to give the same guarantees.
@@ -125,6 +127,7 @@ impl Tuning {
             is_tie = true;
         }
         let failures = inputs.failures().map(Scenario::label).collect();
+        let is_cut_short = inputs.short_percentile() < inputs.percentile;
         let mut advice = Advice {
             headline,
             reason,
@@ -132,6 +135,8 @@ impl Tuning {
             picks,
             candidates,
             failures,
+            grid_note: is_cut_short
+                .then_some("Cells show p99 where samples are too few for p99.9."),
             differences: systems::differences(inputs),
             conditions: Vec::new(),
         };
@@ -143,18 +148,20 @@ impl Tuning {
     fn pick(&self, row: usize, role: Role, advised: &[&Trial]) -> Pick {
         let inputs = &self.inputs;
         let configuration = self.rows[row];
-        let latency = self.trial(row, inputs.scenario).map(|trial| {
-            let percentile = self.common_percentile(advised).min(self.common_percentile(&[trial]));
-            self.latency(trial, percentile)
-        });
+        let mut latency = String::new();
+        let mut percentile = self.common_percentile(advised);
+        if let Some(trial) = self.trial(row, inputs.scenario) {
+            percentile = percentile.min(self.common_percentile(&[trial]));
+            latency = self.latency(trial, percentile);
+        }
         Pick {
             configuration,
             role,
             terms: configuration.terms(inputs),
-            latency: latency.unwrap_or_default(),
+            latency,
             unmet: self.unmet(row),
             weaknesses: self.weaknesses(row),
-            outcomes: inputs.failures().map(|it| self.outcome(row, it)).collect(),
+            outcomes: inputs.failures().map(|it| self.outcome(row, it, percentile)).collect(),
         }
     }
 

@@ -1,9 +1,11 @@
 //! One cell of the grid: what happens to a configuration under a failure.
 
 use dynamo_core::Strictness;
+use dynamo_sim::english;
 
 use super::figures::{self, FAILED, KINDS, LOST, Punctuality, STALE};
 use super::{Scenario, Trial, Tuning};
+use crate::csv::decimal;
 use crate::histogram::SampleRun;
 
 /// The worst thing in a cell.
@@ -13,7 +15,7 @@ pub enum Tone {
     Holds,
     /// Some harm is possible, but was not observed.
     Possible,
-    /// No harm is possible, but requests clearly missed the latency target.
+    /// No harm was observed, but requests clearly missed the latency target.
     Slow,
     /// Reads were stale.
     Stale,
@@ -30,7 +32,7 @@ pub struct CellOutcome {
     pub tone: Tone,
     /// The same in a few words.
     pub text: String,
-    /// What else happened.
+    /// What else happened, or may happen.
     pub detail: String,
     /// The tail latency of reads and of writes. Empty if too few of both succeeded.
     pub latency: String,
@@ -50,17 +52,16 @@ impl Tuning {
         }
     }
 
-    /// The percentile of the grid, for the slower kind of request.
-    fn tail(&self, trial: &Trial) -> Option<u64> {
-        (0..2).filter_map(|kind| self.percentile(trial, kind, self.inputs.short_percentile())).max()
+    /// A percentile of the slower kind of request.
+    fn tail(&self, trial: &Trial, percentile: u64) -> Option<u64> {
+        (0..2).filter_map(|kind| self.percentile(trial, kind, percentile)).max()
     }
 
-    fn cell_latency(&self, trial: &Trial) -> String {
-        if self.tail(trial).is_none() {
+    fn cell_latency(&self, trial: &Trial, percentile: u64) -> String {
+        if self.tail(trial, percentile).is_none() {
             return String::new();
         }
-        let percentile = self.inputs.short_percentile();
-        format!("p{} {}", percentile / 10, self.latencies(trial, percentile))
+        format!("p{} {}", decimal(percentile as f64 / 10.0), self.latencies(trial, percentile))
     }
 
     /// A percentile of each kind of request that was simulated: "reads 12 ms, writes 15 ms".
@@ -85,51 +86,74 @@ impl Tuning {
         [times, gaps].concat().join(", ")
     }
 
-    pub(super) fn outcome(&self, row: usize, scenario: Scenario) -> Option<CellOutcome> {
+    /// `on_card` is the percentile on the row's card, which the chosen failure's cell repeats.
+    pub(super) fn outcome(
+        &self,
+        row: usize,
+        scenario: Scenario,
+        on_card: u64,
+    ) -> Option<CellOutcome> {
         let index = self.trials.iter().rposition(|it| (it.row, it.scenario) == (row, scenario))?;
         let (trial, it, inputs) = (&self.trials[index], self.rows[row], &self.inputs);
+        let short = inputs.short_percentile();
+        let percentile = if scenario == inputs.scenario { on_card.max(short) } else { short };
         let (harms, columns) = (it.harms(scenario, inputs), &trial.figures.columns);
         let losses = match columns[LOST].value {
             Some(_) => format!("{} of writes lost", columns[LOST].text),
             // No write succeeded during the failure, but earlier ones can be lost.
             None => "Loses writes".into(),
         };
-        let mut observed = Vec::new();
+        let mut findings = Vec::new();
         for (column, tone, text) in [
             (LOST, Tone::Lost, losses),
             (FAILED, Tone::Failed, format!("{} fail", columns[FAILED].text)),
             (STALE, Tone::Stale, format!("{} stale", columns[STALE].text)),
         ] {
             if trial.figures.has_observed(column) {
-                observed.push((tone, text));
+                findings.push((tone, text));
             }
         }
         // Unless the user requires more, a local quorum promises nothing across data centres.
         let is_excused = it.mode == Strictness::Local && !it.harms(Scenario::None, inputs).is_stale;
         let is_split = matches!(scenario, Scenario::Partition | Scenario::DataCentreLost);
-        let remote = observed.pop_if(|it| it.0 == Tone::Stale && is_excused && !is_split);
-        let is_above_target = self.tail(trial) > Some(inputs.target.as_micros());
-        let (tone, text) = observed.first().cloned().unwrap_or_else(|| match harms {
-            _ if harms.loses => (Tone::Possible, "Loss possible".into()),
-            _ if harms.fails => (Tone::Possible, "Errors possible".into()),
-            _ if harms.is_stale => (Tone::Possible, "Stale possible".into()),
-            _ if self.punctuality(trial) == Punctuality::Misses => (Tone::Slow, "Too slow".into()),
-            _ if is_above_target => (Tone::Possible, "May be too slow".into()),
-            _ if is_excused => (Tone::Holds, "OK locally".into()),
-            _ if is_split && it.needs_locations(inputs) => {
+        let remote = findings.pop_if(|it| it.0 == Tone::Stale && is_excused && !is_split);
+        let is_above_target = self.tail(trial, percentile) > Some(inputs.target.as_micros());
+        // Failed requests miss the target too, but are not slow.
+        let is_too_slow = self.punctuality(trial) == Punctuality::Misses
+            && (is_above_target || !trial.figures.has_observed(FAILED));
+        let possible = match harms {
+            _ if !findings.is_empty() => None,
+            _ if harms.loses => Some("loss possible"),
+            _ if harms.fails => Some("errors possible"),
+            _ if harms.is_stale => Some("stale possible"),
+            _ => None,
+        };
+        if is_too_slow {
+            findings.push((Tone::Slow, "too slow".into()));
+        }
+        if let Some(possible) = possible {
+            findings.push((Tone::Possible, possible.into()));
+        }
+        if is_above_target && !is_too_slow {
+            findings.push((Tone::Possible, "may be too slow".into()));
+        }
+        let (tone, text) = match findings.first() {
+            Some((tone, text)) => (*tone, english::capitalized(text)),
+            None if is_excused => (Tone::Holds, "OK locally".into()),
+            None if is_split && it.needs_locations(inputs) => {
                 (Tone::Holds, "OK with locations".into())
             }
-            _ => (Tone::Holds, "OK".into()),
-        });
-        let mut others: Vec<String> = observed.into_iter().skip(1).map(|it| it.1).collect();
+            None => (Tone::Holds, "OK".into()),
+        };
+        let mut others: Vec<String> = findings.into_iter().skip(1).map(|it| it.1).collect();
         others.extend(remote.map(|(_, stale)| stale + " across DCs"));
         Some(CellOutcome {
             tone,
             text,
             detail: others.join(", "),
-            latency: self.cell_latency(trial),
+            latency: self.cell_latency(trial, percentile),
             trial: index,
-            example: trial.example,
+            example: figures::example(&trial.result, percentile),
         })
     }
 }

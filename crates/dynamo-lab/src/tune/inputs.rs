@@ -319,7 +319,7 @@ impl Inputs {
         all.into_iter().filter(|it| self.allows(*it))
     }
 
-    /// The percentile of the grid, whose trials are too short for p99.9.
+    /// The percentile of the short trials, which have too few samples for p99.9.
     pub(super) fn short_percentile(&self) -> u64 {
         self.percentile.min(990)
     }
@@ -464,7 +464,7 @@ impl Inputs {
                 inputs.reads = workload.reads;
             }
         }
-        // The grid cannot show p99.9.
+        // Most of the grid cannot show p99.9.
         inputs.percentile = 990;
         let wan = if zones.len() > 1 { inputs.delay.as_micros() } else { 0 };
         let slowest = 10 * inputs.p99.as_micros() + 4 * (wan + inputs.disk.as_micros());

@@ -221,7 +221,9 @@ impl<'a> Traffic<'a> {
             keys = self.keys,
             reads = inputs.text(TuneInput::Reads)
         );
-        text + " Rates cover the requests during a failure, from its detection on."
+        text + " Rates cover the requests during a failure, from its detection on. \
+                A lost disk or data centre comes with a network partition, which drops its \
+                replication in flight."
     }
 }
 

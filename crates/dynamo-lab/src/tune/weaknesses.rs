@@ -115,15 +115,16 @@ impl Tuning {
         Some(text.into())
     }
 
-    /// A miss under the chosen failure breaks a requirement, so it is named alone.
     fn missed_target(&self, row: usize) -> Option<String> {
-        self.claim("Misses the latency target", &|scenario| {
-            if self.misses_target(row) {
-                return scenario == self.inputs.scenario;
-            }
+        let misses = |scenario| {
             let trial = self.trial(row, scenario);
             trial.is_some_and(|trial| self.punctuality(trial) == Punctuality::Misses)
-        })
+        };
+        // No failure is to blame then, and a list would name nearly all of them.
+        if misses(Scenario::None) && misses(self.inputs.scenario) {
+            return Some("Misses the latency target even while healthy.".into());
+        }
+        self.claim("Misses the latency target", &misses)
     }
 }
 

@@ -57,3 +57,43 @@ fn the_closest_waits_least_and_the_safer_one_stands_beside_it() {
     assert!(closest.weaknesses.iter().any(|it| it.0.contains("can lose the latest writes")));
     assert!(safer.weaknesses.iter().any(|it| it.0.contains("wait for another data centre")));
 }
+
+#[test]
+fn a_miss_is_named_in_every_cell_and_is_not_blamed_on_the_chosen_failure() {
+    let tuning = tuned(&format!("{SITE_LOST}&target=100&percentile=95"), 1, Depth::Grid);
+    let advice = tuning.advice().expect("advice");
+    let safe = &advice.picks[0];
+    let cell = |failure| {
+        let index = advice.failures.iter().position(|it| *it == failure).expect("a row");
+        safe.outcomes[index].as_ref().expect("a cell")
+    };
+
+    assert_eq!(cell("Healthy").text, "Too slow");
+    assert_eq!(cell("Lost disk").text, "Too slow");
+    assert_eq!(cell("Lost disk").detail, "stale possible");
+    assert!(cell("Two nodes down").detail.contains("too slow"));
+    assert_eq!(safe.weaknesses[0].0, "Misses the latency target even while healthy.");
+}
+
+#[test]
+fn the_cell_of_the_chosen_failure_repeats_the_latency_of_its_card() {
+    let advice = tuned("nodes=3&percentile=99.9", 27, Depth::Grid).advice().expect("advice");
+    for pick in &advice.picks {
+        let latency = |index: usize| &pick.outcomes[index].as_ref().expect("a cell").latency;
+        assert!(latency(0).starts_with("p99.9 "), "{}", latency(0));
+        assert_eq!(*latency(0), pick.latency.replace(':', ""));
+        assert!(latency(1).starts_with("p99 "), "{}", latency(1));
+    }
+    assert!(advice.grid_note.is_some());
+}
+
+#[test]
+fn the_description_names_the_partition_that_comes_with_a_lost_disk() {
+    let tuning = tuned("nodes=3&percentile=95", 1, Depth::Grid);
+    let wiped = tuning.trials().iter().find(|it| it.result.run.contains("wipe n3"));
+
+    assert!(wiped.expect("a lost disk").result.run.contains(" n3 from n1 n2"));
+    assert!(
+        tuning.description().contains("lost disk or data centre comes with a network partition")
+    );
+}

@@ -164,7 +164,7 @@ fn grid(advice: &Advice, tuning: &Rc<RefCell<Tuning>>, opener: &Opener) -> Html 
     };
     html! {
         <table class="advice-grid" aria-label="Under each failure">
-            <caption class="hint">{ "Select a cell to watch it. “Possible”: not observed, but not ruled out." }</caption>
+            <caption class="hint">{ "Select a cell to watch it. “Possible”: not observed, but not ruled out. " }{ advice.grid_note.unwrap_or_default() }</caption>
             <thead><tr>
                 <td />
                 { for advice.columns().map(|it| html! { <th scope="col">{ it.role.title() }{ " " }<small>{ it.configuration.to_string() }</small></th> }) }
