@@ -94,12 +94,33 @@ fn a_put_whose_fallbacks_are_down_ends_without_a_hint() {
 }
 
 #[test]
+fn a_step_of_several_commands_is_named_after_all_of_them_but_keeps_its_stored_label() {
+    let cases = [
+        ("crash n3; restart n2", "crash n3, restart n2", "restart n2"),
+        ("crash n3; crash n4; restart n2", "crash n3, n4, restart n2", "restart n2"),
+        ("wipe n3; restart n2", "wipe n3, restart n2", "wipe n2"),
+        ("wipe n2; restart n2", "wipe n2", "wipe n2"),
+        ("crash n3; set w=1", "crash n3, set W", "set W"),
+        ("crash n3; set w=1; restart n2; crash n4", "4 commands", "crash n4"),
+    ];
+    for (commands, name, label) in cases {
+        let lines = commands.replace("; ", "\nat 2s ");
+        let session = opened(&format!("setup textbook\nat 1s crash n2\nat 2s {lines}\n"));
+        let session = session.reduce(Playback::GoTo(1));
+        let run = &session.document.run;
+        let step = &run.index().steps.all()[1];
+        assert_eq!((&*step.name(&run.get()), &*step.label), (name, label));
+        assert_eq!(step.name_with_values(run.get().trace()), None);
+    }
+}
+
+#[test]
 fn a_rejected_forward_is_not_called_a_timeout_but_keeps_its_stored_label() {
     let session = case("a-rejected-forwarded-put-has-failed");
     assert_says(&explanation(&session, "c1.3"), "So the put was not confirmed");
     let run = &session.document.run;
     let step = run.index().steps.all().last().expect("a step");
-    assert_eq!((step.name(run.get().trace()), &*step.label), ("put not confirmed", "put timeout"));
+    assert_eq!((&*step.name(&run.get()), &*step.label), ("put not confirmed", "put timeout"));
 }
 
 #[test]

@@ -30,9 +30,9 @@ pub(crate) fn of(shared: &SharedRun, focus: Option<&Key>) -> Vec<Label> {
     let puts = index.puts(focus);
     let mut flags = audit.flags().iter().peekable();
     let labels = index.steps.all().iter().map(|step| {
-        let name = step.name(run.trace());
+        let name = step.name(&run);
         let values = step.name_with_values(run.trace());
-        let mut label = Label { text: name.into(), values, version: None, class: "" };
+        let mut label = Label { text: name.clone(), values, version: None, class: "" };
         if step.kind == StepKind::Fault || step.failures > 0 {
             label.class = "is-fault";
         }

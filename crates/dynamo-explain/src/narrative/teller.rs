@@ -43,7 +43,8 @@ impl Teller<'_> {
         }
         let (view, trace) = (self.view, self.run.trace());
         let moment = if step.commands.is_empty() { step.end } else { step.start };
-        let mut row = Row { is_flagged: step.failures > 0, ..Row::new(moment, step.name(trace)) };
+        let mut row =
+            Row { is_flagged: step.failures > 0, ..Row::new(moment, &step.name(self.run)) };
         let key = step.key.as_ref().filter(|key| effects.iter().all(|effect| effect.key == **key));
         let has_letters =
             !matches!(step.kind, StepKind::Comparison | StepKind::Repair | StepKind::Collection);

@@ -8,7 +8,7 @@ use dynamo_core::id::{Subject, TaskKind};
 use dynamo_core::{Change, Fact, NodeId, RequestId, Slot, Store, Strictness, Versions};
 use dynamo_sim::machine::MachineFault;
 use dynamo_sim::script::{FaultKind, Setting};
-use dynamo_sim::trace::{Access, DiskFault, EventId, Loss, Refused};
+use dynamo_sim::trace::{Access, DiskFault, EventId, Loss, Refused, Trace};
 use dynamo_sim::{Command, Time, TraceEvent, View, english};
 
 use super::messages;
@@ -17,6 +17,9 @@ use super::subject::{StepKind, StepSubject, Tampering};
 use super::timeline::{At, RunStep, Timeline};
 use crate::phrases::shares::spread;
 use crate::phrases::{Names, blocked_links, disk_fault, key_words, listed, loss, refused};
+
+/// A step with more kinds of commands is named by the number of its commands.
+const MOST_KINDS: usize = 3;
 
 /// The subject of a command's step, and the node that it applies to.
 fn classify(command: &Command) -> (StepSubject, Option<NodeId>) {
@@ -94,6 +97,46 @@ fn command(line: &mut Timeline, at: &At<'_>, subject: StepSubject, node: Option<
     step.set_subject(joined, at);
     step.record = at.id;
     step.commands.push(at.id);
+}
+
+/// The name of a step whose commands differ in kind: `crash n3, restart n2`. Its stored label names
+/// only the last kind.
+pub(super) fn mixed_name(step: &RunStep, trace: &Trace, names: Names<'_>) -> Option<String> {
+    let names_a_pair = matches!(step.subject, StepSubject::Set("R, W") | StepSubject::NoEffect);
+    if !is_command(step) || names_a_pair && step.commands.len() == 2 {
+        return None;
+    }
+    let mut labels: Vec<String> = Vec::new();
+    let mut nodes = Vec::new();
+    let mut previous = None;
+    for id in &step.commands {
+        let (mut subject, node) = match &trace.get(*id)?.event {
+            TraceEvent::CommandApplied { command, .. } => classify(command),
+            _ => (StepSubject::Rejected, None),
+        };
+        if let Some(message) = messages::TamperedMessage::of(trace, *id) {
+            subject = message.subject(trace);
+        }
+        let is_named = node.is_some_and(|node| nodes.contains(&node));
+        match (previous, subject) {
+            // A wipe includes the restart of its node, and a join the side of a partition.
+            (Some(StepSubject::Wipe), StepSubject::Restart) if is_named => continue,
+            (Some(StepSubject::Join), StepSubject::Partition) => continue,
+            _ if previous != Some(subject) => nodes.clear(),
+            _ if is_named => continue,
+            _ => _ = labels.pop(),
+        }
+        if let Some(node) = node {
+            nodes.push(node);
+        }
+        labels.push(subject.label(0, &nodes, names));
+        previous = Some(subject);
+    }
+    match labels.len() {
+        0 | 1 => None,
+        2..=MOST_KINDS => Some(labels.join(", ")),
+        _ => Some(format!("{} commands", step.commands.len())),
+    }
 }
 
 /// Reads a record. `open` is the request that is in flight, and whether it is a get.

@@ -3,8 +3,9 @@
 use dynamo_core::{Change, Key, NodeId, RequestId};
 use dynamo_sim::script::Cut;
 use dynamo_sim::trace::{EventId, Record, Trace};
-use dynamo_sim::{Command, Moment, TraceEvent};
+use dynamo_sim::{Command, Moment, Run, TraceEvent};
 
+use super::faults::mixed_name;
 use super::subject::{StepKind, StepSubject};
 use crate::phrases::{Names, is_unconfirmed, setting};
 
@@ -81,25 +82,28 @@ pub(super) struct Timeline {
 
 impl RunStep {
     /// Its label as the page shows it. Lesson files store `label`, which therefore cannot change.
-    pub fn name(&self, trace: &Trace) -> &str {
-        match trace.get(self.record).map(|record| &record.event) {
-            Some(TraceEvent::OperationEnded { ended, .. })
-                if self.subject == StepSubject::PutTimedOut && is_unconfirmed(ended) =>
-            {
-                "put not confirmed"
-            }
-            Some(TraceEvent::CommandApplied { command: Command::Cut(Cut::OneWay(..)), .. })
-                if self.subject == StepSubject::Partition =>
-            {
-                "one-way link"
-            }
-            // Dynamo cannot know whether a put merges the siblings that it replaces.
-            _ if self.subject == StepSubject::Merge => "put",
-            _ => &self.label,
+    pub fn name(&self, run: &Run) -> String {
+        if let Some(name) = mixed_name(self, run.trace(), Names::of_run(run)) {
+            return name;
         }
+        let name =
+            match run.trace().get(self.record).map(|record| &record.event) {
+                Some(TraceEvent::OperationEnded { ended, .. })
+                    if self.subject == StepSubject::PutTimedOut && is_unconfirmed(ended) =>
+                {
+                    "put not confirmed"
+                }
+                Some(TraceEvent::CommandApplied {
+                    command: Command::Cut(Cut::OneWay(..)), ..
+                }) if self.subject == StepSubject::Partition => "one-way link",
+                // Dynamo cannot know whether a put merges the siblings that it replaces.
+                _ if self.subject == StepSubject::Merge => "put",
+                _ => &self.label,
+            };
+        name.into()
     }
 
-    /// Another name for a step that changes settings, with their new values: `R = 1, W = 3`.
+    /// Another name for a step that only changes settings, with their new values: `R = 1, W = 3`.
     pub fn name_with_values(&self, trace: &Trace) -> Option<String> {
         if !matches!(self.subject, StepSubject::Set(_) | StepSubject::Setting) {
             return None;
@@ -115,7 +119,7 @@ impl RunStep {
             }
         };
         let values: Vec<String> = self.commands.iter().filter_map(new_value).collect();
-        Some(values.join(", "))
+        if values.len() < self.commands.len() { None } else { Some(values.join(", ")) }
     }
 
     pub(super) fn set_subject(&mut self, subject: StepSubject, at: &At<'_>) {

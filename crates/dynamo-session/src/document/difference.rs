@@ -54,7 +54,7 @@ impl Document {
         let steps = self.run.index().steps.all().iter();
         let mut own =
             steps.filter(|step| steps::lines(run.trace(), step).any(|line| added.contains(&line)));
-        let named = own.by_ref().take(MOST_NAMED).map(|step| &step.label).join(", ");
+        let named = own.by_ref().take(MOST_NAMED).map(|step| step.name(&run)).join(", ");
         match own.count() {
             0 => Some(named).filter(|named| !named.is_empty()),
             more => Some(format!("{named} and {more} more")),

@@ -67,7 +67,8 @@ impl Document {
             return Err(refused(it));
         }
         if commands.is_empty() && result.notices.is_empty() {
-            result.notices.push(format!("Deleted “{}”. Undo restores it.", step.label));
+            let name = step.name(&self.run.get());
+            result.notices.push(format!("Deleted “{name}”. Undo restores it."));
         }
         Ok(Rearranged { step: index.checked_sub(usize::from(commands.is_empty())), ..result })
     }

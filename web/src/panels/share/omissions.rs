@@ -16,7 +16,7 @@ pub(crate) fn warnings(session: &Session, workspace: &Workspace) -> Vec<String> 
     let document = &session.document;
     for (index, step) in document.run.index().steps.all().iter().enumerate() {
         if document.step_edit(index).is_some() {
-            all.push(unapplied(index + 1, &step.label));
+            all.push(unapplied(index + 1, &step.name(&document.run.get())));
         }
     }
     // The run of a lesson lacks the steps that its reader has yet to take.

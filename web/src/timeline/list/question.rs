@@ -125,7 +125,8 @@ pub(crate) fn QuestionForm(props: &QuestionFormProps) -> Html {
             parts.push(html! { <Goal key="goal" outline={outline.clone()} run={run.clone()} {index} {on_change} /> });
             parts.push(status.clone());
             let steps = outline.beginnings(index).into_iter().map(|it| {
-                (it.to_string(), format!("Step {}: {}", it + 1, run.index().steps.all()[it].label))
+                let name = run.index().steps.all()[it].name(&run.get());
+                (it.to_string(), format!("Step {}: {name}", it + 1))
             });
             let steps: Vec<_> = steps.collect();
             if steps.len() > 1 {
