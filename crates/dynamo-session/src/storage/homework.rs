@@ -26,7 +26,7 @@ use crate::course::drill;
 use crate::course::hand_in::HandIn;
 use crate::course::results::Results;
 use crate::course::study::Study;
-use crate::document::Document;
+use crate::document::{Document, Handle};
 use crate::session::{Session, Stored};
 use crate::storage::library::{Scope, Storage};
 use attempt::ATTEMPT;
@@ -87,6 +87,8 @@ pub struct Homework {
     embed: Option<Embed>,
     host: Host,
     state: State,
+    /// The document of the lesson that was open last.
+    document: Option<Handle>,
     /// How often this page has turned to an attempt.
     generation: u32,
 }
@@ -114,6 +116,7 @@ impl Homework {
         if self.host == Host::ApplyingState {
             return session;
         }
+        self.follow_reopening(&session);
         // One action can give an exercise its result and leave the lesson.
         self.follow_moves(&session);
         session = self.follow_results(session);

@@ -76,6 +76,28 @@ fn a_new_tab_restores_nothing_before_its_student_has_chosen() {
 }
 
 #[test]
+fn the_link_of_an_assignment_continues_where_its_student_was() {
+    let link = link_to(HOMEWORK);
+    for has_tip in [false, true] {
+        let mut ada = page(&Fake::default(), &link);
+        ada.act(turn(EXERCISE)).command("crash n5");
+        if has_tip {
+            ada.act(Action::Read(Reader::AsksForHint));
+        }
+        let left = (EXERCISE, script(&ada.session));
+        let place = |tab: &Tab| (study(tab).step, script(&tab.session));
+
+        assert_eq!(place(continue_attempt(&mut page(&ada.storage.new_tab(), &link), 1)), left);
+        assert_eq!(place(&page(&ada.storage, &link)), left);
+        assert_eq!(place(ada.follow(&link)), left);
+        assert_eq!(place(ada.act(Action::Read(Reader::Leaves)).follow(&link)), left);
+        // The first page stays within reach.
+        assert_eq!(study(ada.act(turn(0))).step, 0);
+        assert_eq!(study(ada.reload(Arrival::Reload)).step, 0);
+    }
+}
+
+#[test]
 fn a_result_a_tip_moves_and_a_part_of_an_answer_are_asked_about_but_a_visit_is_not() {
     let works: [fn(&mut Tab); 4] = [
         |tab| _ = tab.act(answer(QUESTION, "a")),

@@ -150,6 +150,16 @@ impl HomeworkAttempt {
         Results::read(&self.results, study)
     }
 
+    /// The step at which it was left, from 0.
+    pub(super) fn last_step(&self, study: &Study) -> usize {
+        // The results are stored with the first page that is turned after a task was begun.
+        let number = match self.results(study) {
+            Some(results) => results.step,
+            None => self.begun_tasks(study).first().copied().unwrap_or(1),
+        };
+        number.saturating_sub(1).min(study.lesson.steps.len())
+    }
+
     /// How many tasks of its lesson have a result.
     pub fn tasks_done(&self, study: &Study) -> usize {
         let results = self.results(&self.study(study)).unwrap_or_default();

@@ -59,6 +59,21 @@ impl Homework {
         }
     }
 
+    /// Lets an assignment be resumed if its link is opened in a page that has already worked on it.
+    pub(super) fn follow_reopening(&mut self, session: &Session) {
+        let Some(study) = session.document.study() else { return };
+        let is_new_document = self.document.replace(session.handle()) != Some(session.handle());
+        // Each problem of a practice set is a new document.
+        let is_at_link = is_new_document && study.step == 0 && study.practice.is_none();
+        if is_at_link
+            && self.embed.is_none()
+            && self.open_study(session).is_some()
+            && self.attempt().is_some_and(|attempt| !attempt.is_own() && attempt.number.is_some())
+        {
+            self.state = State::NoLesson;
+        }
+    }
+
     /// What an author has answered in a trial must not become part of an attempt.
     fn follow_trial(&mut self, session: Session) -> Session {
         if let Some(study) = session.document.study().filter(|_| session.is_trial()) {
@@ -184,7 +199,12 @@ impl Homework {
             self.change(&mut |attempt| attempt.clone_from(&stored));
         }
 
-        let step = self.resume_embedded(&study, &stored).unwrap_or(open.step);
+        let step = match self.resume_embedded(&study, &stored) {
+            Some(step) => step,
+            // An address that names a later step has been followed in order to get there.
+            None if open.step == 0 && !attempt.is_own() => stored.last_step(&study),
+            None => open.step,
+        };
         if study.id != open.id || step != open.step {
             session = session.reduce(Stored::LessonAt(Box::new(study), step));
         }
@@ -203,15 +223,13 @@ impl Homework {
     pub fn continue_attempt(&mut self, session: &Session, attempt: &HomeworkAttempt) -> Session {
         let Some(question) = self.question(session) else { return session.clone() };
         let session = self.answer(session, &question, attempt);
-        // An address that names a later step has been followed in order to get there.
-        let Some(study) = session.document.study().filter(|study| study.step == 0) else {
+        let Some(study) = session.document.study().filter(|_| question.study.step == 0) else {
             return session;
         };
         let left_at = match attempt.results(study) {
             // All that is left to do is on the last page: handing it in.
             Some(results) if results.is_complete(study) => study.lesson.steps.len(),
-            Some(results) => results.step - 1,
-            None => 0,
+            _ => attempt.last_step(study),
         };
         session.reduce(Stored::LessonAt(Box::new(study.clone()), left_at))
     }
