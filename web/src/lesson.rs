@@ -16,3 +16,4 @@ pub(crate) mod score;
 pub(crate) mod slide;
 pub(crate) mod step;
 pub(crate) mod text;
+pub(crate) mod withheld;

@@ -238,6 +238,30 @@ journey("a student's link presents its answers only after Show answers, which is
   await expect(page.locator(".lesson")).toContainText("You earned 0 of 1 point");
 });
 
+journey("a student's link opens its source only after Show answers", WORK, async ({ page }) => {
+  await openFile(page, WEEK);
+  await row(page, 1).waitFor();
+  const link = await sharedLink(page);
+  await page.goto("about:blank");
+  await opened(page, link);
+  const dialog = page.getByRole("dialog");
+  await tool(page, "Script and files");
+  await expect(dialog).toContainText("the open task gets 0 points");
+  await expect(dialog.getByRole("textbox")).toHaveCount(0);
+  await page.keyboard.press("Escape");
+  await button(page.getByRole("banner"), "Share").click();
+  await expect(dialog).toContainText("the open task gets 0 points");
+  await expect(dialog.getByText(/^(Markdown file|Save as a file|Print all steps)$/)).toHaveCount(0);
+  await button(dialog, "Edit lesson").click();
+  await page.getByRole("heading", { name: "Edit lesson" }).waitFor();
+  await clean(page, "a withheld source", { part: "dialog" });
+  await button(dialog, "Show answers").click();
+  await expect(list(page)).toBeVisible();
+  await page.goto("about:blank");
+  await opened(page, link.replace(/step=1$/, "step=7"));
+  await expect(page.locator(".lesson")).toContainText("You earned 0 of 1 point");
+});
+
 journey("Share exports the picture on screen, and a link to the first step", WORK, async ({ page }) => {
   await openFile(page, WEEK);
   await row(page, 6).click();

@@ -104,8 +104,11 @@ journey("a teacher gets a link, an iframe and a sheet with a separate key", { ha
   await assign(page);
   await clean(page, "the dialog", { part: "dialog" });
   const [link, line] = await Promise.all(["#share-link", "#share-embed"].map((id) => page.locator(id).inputValue()));
-  const sheet = await page.getByRole("link", { name: "Printable sheet and key" }).getAttribute("href");
   const [x] = (await statement(page)).match(/\[.*?\]/);
+  const printable = page.getByRole("link", { name: "Printable sheet and key" });
+  assert.equal(await printable.count(), 0);
+  await button(page, "Show answers").click();
+  const sheet = await printable.getAttribute("href");
   await page.getByRole("switch", { name: "Same problems for everyone" }).click();
   await page.getByText("Everyone gets").waitFor();
   const same = await page.locator("#share-link").inputValue();

@@ -4,11 +4,12 @@ use dynamo_analysis::overview::Mode;
 use dynamo_lessons::Answer;
 use dynamo_session::course::lecture::Deck;
 use dynamo_session::course::slide::Slide;
-use dynamo_session::session::{Presenting, Session};
+use dynamo_session::session::Session;
 use web_sys::HtmlElement;
 
 use super::problem::statement;
 use super::text::{Text, inlines};
+use super::withheld::show_answers;
 use crate::kit::hooks::use_size;
 use crate::kit::prelude::*;
 use crate::kit::tag;
@@ -26,7 +27,7 @@ pub(crate) fn presented(session: &Session, dispatch: &Dispatch) -> Option<Html> 
     let has_caption = !slide.caption.is_empty()
         && session.mode() == Mode::Key
         && session.document.lesson().is_some();
-    let note = session.deck().map(|deck| withheld(&deck, dispatch)).unwrap_or_default();
+    let note = session.deck().map(|deck| withheld(session, &deck, dispatch)).unwrap_or_default();
     Some(html! {
         <Projected {slide} {title} position={position(session)} {is_wide} {has_caption} {note} place={(study.step, study.question)}>
             { study.problem().map(statement) }
@@ -37,31 +38,16 @@ pub(crate) fn presented(session: &Session, dispatch: &Dispatch) -> Option<Html> 
 
 /// Why a slide has no answer, and the way to all answers with its cost. The first slide has that
 /// too, so that a teacher learns of it before the class waits at a task.
-fn withheld(deck: &Deck<'_>, dispatch: &Dispatch) -> Html {
-    let tasks = deck.tasks_to_give_up();
-    if tasks.is_empty() {
+fn withheld(session: &Session, deck: &Deck<'_>, dispatch: &Dispatch) -> Html {
+    let Some(offer) = show_answers(session, dispatch, |_| {}) else {
         return html! { if deck.is_withheld() { { tag::hint(GRADED) } } };
-    }
+    };
     let lead = match deck.study.step {
         _ if deck.is_withheld() => GRADED,
         0 => "The answers of graded tasks are hidden.",
         _ => return Html::default(),
     };
-    let results = deck.grades.of(deck.study);
-    let points: f64 = tasks.iter().map(|task| results.worth(task.number)).sum();
-    let cost = format!("−{points} {}", if points == 1.0 { "point" } else { "points" });
-    let loss = match tasks.len() {
-        1 => "the open task gets".into(),
-        count => format!("the {count} open tasks get"),
-    };
-    let onclick = dispatch.callback::<MouseEvent>(Presenting::ShowAnswers);
-    html! {
-        <div class="slide-withheld">
-            <p><b>{ lead }</b></p>
-            <button type="button" class="button lesson-help" data-cost={cost} data-once="" aria-describedby="answers-cost" {onclick}>{ "Show answers" }</button>
-            <p id="answers-cost">{ format!("“Show answers” counts as “Show me”: {loss} 0 points in this browser. If you teach, your students’ scores do not change.") }</p>
-        </div>
-    }
+    html! { <div class="slide-withheld"><p><b>{ lead }</b></p>{ offer }</div> }
 }
 
 /// The number of the slide, and its branch.

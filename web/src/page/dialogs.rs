@@ -15,6 +15,7 @@ use crate::adapters::pictures::Diagrams;
 use crate::kit::dialog::{self, Dialog};
 use crate::kit::prelude::*;
 use crate::lesson::hand_in::HandInDialog;
+use crate::lesson::withheld::{self, is_withheld};
 use crate::panels::cluster::new_cluster::NewClusterDialog;
 use crate::panels::merge::ConflictDialog;
 use crate::panels::run_text::RunText;
@@ -30,7 +31,8 @@ use crate::views::figure;
 pub(crate) fn show(what: Open, dispatch: &Dispatch) {
     let session = dispatch.session();
     let text = session.document.study().and_then(|it| it.text.as_deref());
-    match text.filter(|_| what == Open::Lesson).and_then(|text| session.with_list(text)) {
+    let may_list = what == Open::Lesson && !is_withheld(&session);
+    match text.filter(|_| may_list).and_then(|text| session.with_list(text)) {
         Some(with_list) => dispatch.replace(with_list),
         None => dispatch.open_dialog(what),
     }
@@ -68,6 +70,13 @@ pub(crate) fn dialog(
     };
     match open {
         Open::Share => share(session, shown, dispatch, on_close),
+        Open::Lesson if is_withheld(session) => html! {
+            <Dialog id="withheld" title="Edit lesson" {on_close}>{ withheld::section(session, dispatch, open_editor) }</Dialog>
+        },
+        // For any other lesson, this has only the script up to the open step.
+        Open::Text if is_withheld(session) && session.document.custom_lesson().is_some() => html! {
+            <Dialog id="withheld" title="Script" {on_close}>{ withheld::section(session, dispatch, |_| {}) }</Dialog>
+        },
         Open::Text | Open::Lesson | Open::Markdown => {
             let preview = Callback::from(|text: String| html! { <Preview {text} /> });
             html! { <RunText script={source(session, &open)} {preview} {on_close} /> }
@@ -102,7 +111,7 @@ fn share(
         })
     };
     if let Some(practice) = session.document.lesson().and_then(|it| it.practice.clone()) {
-        return html! { <SharePractice {practice} {on_present} {on_close} /> };
+        return html! { <SharePractice {practice} is_withheld={is_withheld(session)} {on_present} {on_close} /> };
     }
     let on_edit = {
         let dispatch = dispatch.clone();

@@ -26,6 +26,7 @@ use crate::kit::dialog::Dialog;
 use crate::kit::fields::is_within;
 use crate::kit::prelude::*;
 use crate::kit::tag;
+use crate::lesson::withheld::{self, is_withheld};
 use crate::platform::manual;
 use crate::platform::release::use_site;
 use crate::state::store::{Dispatch, use_dispatch};
@@ -58,8 +59,9 @@ pub(crate) struct ShareProps {
 
 impl PartialEq for ShareProps {
     fn eq(&self, other: &Self) -> bool {
-        // Under an open dialog, only the title of the run changes.
+        // Under an open dialog, only the title of the run changes, and what is withheld.
         Rc::ptr_eq(&self.session.document.tree, &other.session.document.tree)
+            && is_withheld(&self.session) == is_withheld(&other.session)
     }
 }
 
@@ -111,6 +113,8 @@ pub(crate) fn Share(props: &ShareProps) -> Html {
     let graded = subject.graded_lesson().filter(|_| link.fragment.is_ok());
     let is_run = session.document.study().is_none() && session.chapter().is_none();
     let has_logs = !subject.is_lesson() && subject.obstacle.is_none();
+    let has_answers = !is_withheld(session);
+    let printed = if has_answers { link.fragment.clone().ok() } else { None };
     html! {
         <Dialog id="share" title="Share" on_close={props.on_close.clone()}>
         { teaching::slide_copy(session, props.on_share_document.clone()) }
@@ -119,9 +123,9 @@ pub(crate) fn Share(props: &ShareProps) -> Html {
             { teaching::section(session, props.on_present.clone(), Some(props.on_edit.clone())) }
             { link.section(session, &subject, &copied, &dispatch) }
             if let Some(study) = graded { { teaching::results(&hand_in::code(study)) } }
-            { exports::lesson(&subject, &dispatch) }
-            { exports::file(&subject, &dispatch) }
-            <Pictures share={props.clone()} {has_logs} fragment={link.fragment.clone().ok()} />
+            { exports::lesson(&subject, has_answers, &dispatch) }
+            { if has_answers { exports::file(&subject, &dispatch) } else { withheld::section(session, &dispatch, |_| {}) } }
+            <Pictures share={props.clone()} {has_logs} fragment={printed} />
             <Builder embedding={subject.embedding.clone()} site={site.address.clone()} copied={copied.clone()} {is_run} />
             { manual::link("embedding.html#supported-hosts", "Manual: embedding in books, slides and learning platforms") }
         </div>

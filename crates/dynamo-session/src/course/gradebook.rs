@@ -25,6 +25,12 @@ impl Gradebook {
         self.of(study).hints.get(&step.saturating_add(1)).copied().unwrap_or(0)
     }
 
+    /// The tasks of a lesson that have no result yet.
+    pub(crate) fn open_tasks<'a>(&self, study: &'a Study) -> Vec<&'a GradedTask> {
+        let results = self.of(study);
+        study.tasks.iter().filter(|task| !results.is_graded(task.number)).collect()
+    }
+
     /// Whether the open step or review question is graded, and has no result yet.
     pub(crate) fn is_task_open(&self, study: &Study) -> bool {
         let number = if study.is_at_review() {

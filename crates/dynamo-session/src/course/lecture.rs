@@ -108,16 +108,6 @@ impl Deck<'_> {
         self.presenter.may_be_graded() && self.grades.is_task_open(self.study)
     }
 
-    /// The tasks that "Show answers" would close. An embed does not offer that, because its score
-    /// may go to a gradebook.
-    pub fn tasks_to_give_up(&self) -> Vec<&GradedTask> {
-        if self.presenter != Presenter::Guest {
-            return Vec::new();
-        }
-        let results = self.grades.of(self.study);
-        self.study.tasks.iter().filter(|task| !results.is_graded(task.number)).collect()
-    }
-
     /// Whether the presenter may see more of the slide.
     pub(crate) fn can_reveal(&self) -> bool {
         self.has_more_to_show() && !self.is_withheld()

@@ -23,7 +23,7 @@ pub enum Presenting {
     LeaveSlide,
     /// Returns to that slide.
     Resume,
-    /// Gives up every open task of an assignment, so that its slides show their answers.
+    /// Gives up every open task of an assignment, so that its answers are no longer withheld.
     ShowAnswers,
 }
 

@@ -1,4 +1,5 @@
-//! Keeps Present from showing an assigned answer for free. The deck decides what a slide withholds.
+//! Keeps Present, the editors, the files and print from showing an assigned answer for free. The
+//! deck decides what a slide withholds.
 
 use super::{Layer, Session};
 use crate::course::lecture::Presenter;
@@ -10,9 +11,12 @@ impl Session {
     /// counts, because one that a student starts is handed in with the code of an assigned one.
     pub(crate) fn is_assignment(&self) -> bool {
         let Some(study) = self.document.study() else { return false };
+        study.practice.is_some() || (study.text.is_some() && !self.is_author())
+    }
+
+    fn is_author(&self) -> bool {
         let identity = self.document.identity;
-        let is_author = identity.is_work || identity.has_source || self.is_trial();
-        study.practice.is_some() || (study.text.is_some() && !is_author)
+        identity.is_work || identity.has_source || self.is_trial()
     }
 
     /// Who presents the open document. The window knows only whether it is the page or an embed.
@@ -21,6 +25,21 @@ impl Session {
             Presenter::Teacher if self.is_assignment() => Presenter::Guest,
             other => other,
         }
+    }
+
+    /// The tasks whose answers are withheld. While there are any, so is the lesson's source.
+    pub fn withheld_tasks(&self, of_window: Presenter) -> Vec<&GradedTask> {
+        let may_be_graded = self.presenter_here(of_window).may_be_graded();
+        match self.document.study() {
+            Some(study) if may_be_graded && !self.is_author() => self.user.grades.open_tasks(study),
+            _ => Vec::new(),
+        }
+    }
+
+    /// Whether "Show answers" can close those tasks. An embed does not offer that, because its score
+    /// may go to a gradebook.
+    pub fn can_show_answers(&self, of_window: Presenter) -> bool {
+        self.presenter_here(of_window) == Presenter::Guest
     }
 
     /// Whether the next step is behind an exercise that the reader has to do first, and so would
@@ -38,10 +57,13 @@ impl Session {
 
     /// Gives every open task the result of "Show me", and reveals the slide if that was withheld.
     pub(super) fn show_answers(&mut self) {
-        let Some(deck) = self.deck() else { return };
-        let was_withheld = deck.is_withheld();
-        let tasks: Vec<GradedTask> = deck.tasks_to_give_up().into_iter().cloned().collect();
-        let study = deck.study.clone();
+        let presenter = self.deck().map_or(Presenter::Teacher, |deck| deck.presenter);
+        let was_withheld = self.deck().is_some_and(|deck| deck.is_withheld());
+        let Some(study) = self.document.study().cloned() else { return };
+        if !self.can_show_answers(presenter) {
+            return;
+        }
+        let tasks = self.user.grades.open_tasks(&study);
         self.user.grades.change(&study, &|results| {
             for task in &tasks {
                 // A question without any response would still ask for one.
@@ -51,6 +73,8 @@ impl Session {
         });
         if was_withheld {
             self.reveal();
+        } else if !self.is_lecture() && self.is_problem_answered_without_run() {
+            self.load_problem();
         }
     }
 

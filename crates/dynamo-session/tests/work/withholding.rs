@@ -1,4 +1,4 @@
-//! On the full page, Present shows the answers of an assignment only at the price of "Show me".
+//! The full page shows the answers of an assignment only at the price of "Show me".
 
 use dynamo_session::course::hand_in::HandIn;
 use dynamo_session::course::lecture::Presenter;
@@ -120,6 +120,21 @@ fn show_answers_gives_every_open_task_its_result_and_reveals_the_slide() {
         is_own_practice: false,
     };
     assert!(hand_in.text().contains("Solution shown") && hand_in.text().contains("Answer shown"));
+}
+
+#[test]
+fn the_source_of_an_assignment_has_the_same_price_outside_present() {
+    for mut tab in [student_at(0), following(PRACTICE)] {
+        assert_eq!(tab.session.withheld_tasks(Presenter::Teacher).len(), 2);
+        assert!(!tab.session.can_show_answers(Presenter::Student));
+        assert!(!tab.act(Presenting::ShowAnswers).session.reading().is_asking());
+        tab.reload(Arrival::Reload);
+        assert!(tab.session.withheld_tasks(Presenter::Teacher).is_empty());
+        assert_eq!(tab.session.results(&study(&tab)).wrong.len(), 2);
+    }
+    assert!(
+        Tab::first().open_file(&markdown()).session.withheld_tasks(Presenter::Teacher).is_empty()
+    );
 }
 
 #[test]

@@ -14,8 +14,8 @@ const WHOLE_DOCUMENT: &str =
     "The whole document, with its questions and branches. Open it here to edit it again.";
 const ONLY_THE_COPY: &str = "The script of this copy, with its branches.";
 
-/// The lesson as a package or as Markdown, if there is one.
-pub(crate) fn lesson(subject: &Subject, dispatch: &Dispatch) -> Html {
+/// The lesson as a package or as Markdown, if there is one. A package withholds its own answers.
+pub(crate) fn lesson(subject: &Subject, has_answers: bool, dispatch: &Dispatch) -> Html {
     let Some(LessonFile { title, source }) = subject.lesson_file() else { return Html::default() };
     let button = |name: &'static str, onclick: Callback<MouseEvent>| {
         html! { <button type="button" class="button" disabled={subject.obstacle.is_some()} {onclick}>{ name }</button> }
@@ -29,7 +29,7 @@ pub(crate) fn lesson(subject: &Subject, dispatch: &Dispatch) -> Html {
             <div class="actions">
                 { button("HTML file", Package::Html.download(title, source, dispatch)) }
                 { button("SCORM package", Package::Scorm.download(title, source, dispatch)) }
-                { button("Markdown file", save_markdown(title, source, dispatch)) }
+                if has_answers { { button("Markdown file", save_markdown(title, source, dispatch)) } }
             </div>
             { tag::hint(LIMIT_ATTEMPTS) }
         </section>

@@ -17,6 +17,7 @@ use crate::kit::dialog::Dialog;
 use crate::kit::fields::switch;
 use crate::kit::prelude::*;
 use crate::kit::tag;
+use crate::lesson::withheld;
 use crate::platform::location::Form;
 use crate::platform::manual;
 use crate::platform::release::use_site;
@@ -30,6 +31,8 @@ const NEW_PROBLEMS: &str =
 pub(crate) struct SharePracticeProps {
     /// The open set.
     pub practice: Rc<Practice>,
+    /// Whether its answers are withheld.
+    pub is_withheld: bool,
     /// Begins to present.
     pub on_present: Callback<MouseEvent>,
     /// Called when the dialog closes.
@@ -39,7 +42,7 @@ pub(crate) struct SharePracticeProps {
 /// The dialog for assigning a practice set.
 #[component]
 pub(crate) fn SharePractice(props: &SharePracticeProps) -> Html {
-    let SharePracticeProps { practice, on_present, on_close } = props;
+    let SharePracticeProps { practice, is_withheld, on_present, on_close } = props;
     const TITLE: &str = "Practice problems";
     let (dispatch, is_same, copied) =
         (use_dispatch(), use_state_eq(|| false), use_state_eq(|| None));
@@ -76,10 +79,11 @@ pub(crate) fn SharePractice(props: &SharePracticeProps) -> Html {
                 <div class="actions">
                     { package("SCORM package", Package::Scorm) }
                     { package("HTML file", Package::Html) }
-                    <a class="button" href={address::with_fragment(Form::Paper, &practice.fragment())} target="_blank" rel="noopener">{ "Printable sheet and key" }</a>
+                    if !is_withheld { <a class="button" href={address::with_fragment(Form::Paper, &practice.fragment())} target="_blank" rel="noopener">{ "Printable sheet and key" }</a> }
                 </div>
                 { tag::hint(if *is_same { LIMIT_ATTEMPTS } else { NEW_PROBLEMS }) }
             </section>
+            if *is_withheld { { withheld::section(&dispatch.session(), &dispatch, |_| {}) } }
             <Builder {embedding} site={site.address.clone()} copied={copied.clone()} />
             { manual::link("grades.html#practice-problems", "Manual: assigning and grading practice problems") }
         </div>
