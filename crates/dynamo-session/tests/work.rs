@@ -87,7 +87,7 @@ fn a_stored_run_keeps_its_seed_and_an_untouched_cluster_of_either_seed_is_blank(
 #[test]
 fn all_runs_stay_and_so_does_free_play() {
     let mut tab = Tab::first();
-    tab.title("Week 7").act(Navigate::Reset).command("crash n1");
+    tab.command(PUT).title("Week 7").act(Navigate::Reset).command("crash n1");
     for number in 0..12 {
         tab.follow(EXAMPLE).command(&format!("c1 put basket v{number}"));
     }
@@ -128,7 +128,7 @@ fn two_tabs_keep_both_versions_and_say_so() {
 #[test]
 fn a_full_storage_is_reported_and_catches_up_when_there_is_room() {
     let mut tab = Tab::first();
-    tab.title("Old").act(Navigate::Reset).title("New").storage.is_full.set(true);
+    tab.command(PUT).title("Old").act(Navigate::Reset).title("New").storage.is_full.set(true);
     assert_eq!(tab.command(PUT).command("crash n1").notice(), Unstored::Run.warning());
     assert_eq!(tab.reload(Arrival::Reload).notice(), Unstored::Run.warning());
     assert_eq!(titles(&tab.another()), ["New", "Old"]);

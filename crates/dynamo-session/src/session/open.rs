@@ -16,7 +16,7 @@ use crate::commands::what_if::WhatIf;
 use crate::course::outdated;
 use crate::course::study::Study;
 use crate::document::activity::Activity;
-use crate::document::file::{default_mode, fresh};
+use crate::document::file::{default_mode, extensible, fresh};
 use crate::document::history::Trail;
 use crate::document::player::Player;
 use crate::document::reminders::Reminders;
@@ -199,12 +199,36 @@ impl Session {
     }
 
     /// Starts a new document in free play, whose last run stays in Your work. On the copy of a slide
-    /// it is another copy, so that the presentation can go on.
+    /// it is another copy, so that the presentation can go on. A lesson without steps stays open.
     fn reset(&mut self, setup: Setup) {
+        if self.is_lesson_without_steps() {
+            return self.replace_setup(setup);
+        }
         let slide = self.document.identity.slide.filter(|_| self.is_slide_copy());
         let activity = if slide.is_some() { Activity::Opened } else { Activity::Own };
         self.open_in_place(fresh(setup), activity);
         self.document_mut().identity_mut().slide = slide;
+    }
+
+    /// Whether an author has begun a lesson, and can still choose its cluster.
+    fn is_lesson_without_steps(&self) -> bool {
+        let document = &self.document;
+        let is_plain = matches!(document.activity, Activity::Own | Activity::Opened);
+        let is_empty =
+            document.tree.trunk().lines.is_empty() && document.tree.branches().is_empty();
+        let has_text = document.identity.is_work && document.has_own_text();
+        is_plain && is_empty && (has_text || self.is_adding())
+    }
+
+    /// Gives the open document another cluster. Its texts stay, and "Add steps" goes on.
+    fn replace_setup(&mut self, setup: Setup) {
+        let identity = self.document.identity;
+        let adding_to = self.adding_to;
+        let script = Script { setup, ..self.document.tree.trunk().clone() };
+        self.open_in_place(extensible(script), self.document.activity.clone());
+        *self.document_mut().identity_mut() = identity;
+        self.note_own();
+        self.adding_to = adding_to;
     }
 
     /// Starts a new document in free play.

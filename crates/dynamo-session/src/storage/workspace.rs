@@ -29,7 +29,7 @@ use crate::storage::library::{
     Content, DocumentKind, DocumentStatus, Entry, Library, Scope, Version, is_untouched,
 };
 use draft::Draft;
-pub use start::Arrival;
+pub use start::{Arrival, PAGE_NOTES};
 
 /// The ID of the document that free play resumes: in this tab, and in a new one.
 const FREE_PLAY: &str = "resumed";
@@ -79,6 +79,8 @@ pub struct Workspace {
     /// The open document and that of free play at the last commit. `None` in an embed, which is never
     /// started and stores no document.
     last: Option<(Rc<Document>, Handle)>,
+    /// Whether steps were being added at the last commit.
+    was_adding: bool,
     /// The document with the last warning, and that warning until it is dismissed.
     warning: Option<(Handle, Option<Notice>)>,
     draft: Option<Draft>,
@@ -99,6 +101,7 @@ impl Workspace {
             library,
             bindings: Vec::new(),
             last: None,
+            was_adding: false,
             warning: None,
             draft: None,
             homework: Homework::default(),
@@ -152,6 +155,7 @@ impl Workspace {
             return session;
         }
         let session = self.import_step_edits(session);
+        let session = self.point_to_left_lesson(session);
         let session = self.follow_document(session);
         let session = self.follow_step_edits(session);
         let session = self.follow_labels(session);
@@ -167,6 +171,22 @@ impl Workspace {
         if text.is_empty() || !self.library.storage.write(Scope::Browser, name, text) {
             self.library.storage.remove(Scope::Browser, name);
         }
+    }
+
+    /// Says where a lesson is, if a new cluster has just taken its place.
+    fn point_to_left_lesson(&mut self, session: Session) -> Session {
+        let was_adding = std::mem::replace(&mut self.was_adding, session.adding_after().is_some());
+        let Some((before, own)) = &self.last else { return session };
+        let left = before.identity.handle;
+        let was_lesson = was_adding || self.editing(left).is_some();
+        if was_lesson
+            && *own != session.own()
+            && is_new_cluster(&session)
+            && let Some(entry) = self.id(left).and_then(|id| self.library.get(id))
+        {
+            return session.reduce(pointing_to(&entry));
+        }
+        session
     }
 
     fn follow_document(&mut self, mut session: Session) -> Session {
@@ -350,6 +370,18 @@ fn showing(entry: &Entry) -> Result<Action, String> {
             Navigate::Study(Box::new(Study::custom(&entry.text, *lesson)), 0)
         }
     }))
+}
+
+/// Whether free play is open and empty, and nothing on the page says why.
+fn is_new_cluster(session: &Session) -> bool {
+    let is_empty = session.is_own() && session.document.tree.trunk().lines.is_empty();
+    let is_lesson = session.selection.tool == Some(Tool::Steps) || session.document.has_own_text();
+    is_empty && !is_lesson && session.notice.is_none()
+}
+
+/// The notice for a new cluster, where the user may have expected this document.
+fn pointing_to(entry: &Entry) -> Action {
+    Action::Say(format!("This is a new cluster. “{}” is under Tools, Your work.", entry.name()))
 }
 
 /// Dismisses a warning that no longer holds.

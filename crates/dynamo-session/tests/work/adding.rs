@@ -9,6 +9,7 @@ use dynamo_session::session::{
 };
 use dynamo_session::storage::library::{Scope, Storage};
 use dynamo_session::storage::workspace::Arrival;
+use dynamo_sim::Setup;
 use dynamo_sim::history::Place;
 
 use super::browser::Tab;
@@ -170,4 +171,46 @@ fn looking_at_a_new_link_does_not_share_it() {
     assert!(tab.workspace.has_new_link(&tab.session));
     tab.reload(Arrival::Reload);
     assert!(tab.workspace.has_new_link(&tab.session));
+}
+
+/// The ways to a cluster of 7 nodes: New cluster, and Settings.
+fn seven_nodes() -> [Navigate; 2] {
+    let setup = Setup { nodes: 7, ..Session::blank().setup };
+    [Navigate::NewCluster(7), Navigate::NewRun(Box::new(setup))]
+}
+
+fn new_lesson(title: &str) -> Tab {
+    let mut tab = Tab::first();
+    tab.act(Navigate::NewLesson).title(title).act(Author::AddSteps(None));
+    tab
+}
+
+#[test]
+fn a_lesson_without_steps_gets_the_new_cluster() {
+    let nodes = |tab: &Tab| tab.session.document.tree.trunk().setup.nodes;
+    for cluster in seven_nodes() {
+        assert_eq!(new_lesson("").act(cluster.clone()).session.adding_after(), Some(0));
+
+        let mut tab = new_lesson("HW 3");
+        tab.act(cluster);
+        assert_eq!((tab.editing(), tab.session.adding_after()), (Some("HW 3"), Some(0)));
+        assert_eq!(nodes(tab.act(Action::Undo)), 5);
+        tab.act(Action::Redo).command("crash n7").reload(Arrival::Reload);
+        assert_eq!((tab.editing(), nodes(&tab), tab.list().len()), (Some("HW 3"), 7, 1));
+        assert_eq!(labels(&tab.session), ["crash n7"]);
+    }
+}
+
+#[test]
+fn a_new_cluster_says_where_a_lesson_with_steps_is() {
+    for cluster in seven_nodes() {
+        for (title, name) in [("HW 3", "HW 3"), ("", "crash n2")] {
+            let mut tab = new_lesson(title);
+            let before = tab.command("crash n2").list();
+            let notice = format!("This is a new cluster. “{name}” is under Tools, Your work.");
+            assert_eq!(tab.act(cluster.clone()).notice(), notice);
+            assert!(tab.list().contains(&before[0]));
+        }
+        assert_eq!(Tab::first().command("crash n2").act(cluster).notice(), "");
+    }
 }

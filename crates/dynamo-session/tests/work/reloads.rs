@@ -57,3 +57,11 @@ fn a_term_of_the_glossary_stays_open() {
     assert_eq!(term.lesson.title.to_lowercase(), "anti-entropy");
     assert!(dynamo_session::address::fragment(&tab.session).unwrap().starts_with("run="));
 }
+
+#[test]
+fn a_page_from_the_back_forward_cache_reloads_its_own_document() {
+    let mut cached = week();
+    let name = cached.editing().map(String::from);
+    Tab::load(cached.storage.clone(), "#free", Arrival::Visit).command("crash n1");
+    assert_eq!(cached.reload(Arrival::Reload).editing(), name.as_deref());
+}

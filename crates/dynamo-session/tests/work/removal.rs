@@ -56,7 +56,7 @@ fn an_undone_document_leaves_no_key() {
 /// A lesson and thirty untitled runs, the last of which is open.
 fn with_many_runs() -> Tab {
     let mut tab = Tab::first();
-    tab.title("Week 7");
+    tab.command("crash n1").title("Week 7");
     for number in 0..30 {
         tab.act(Navigate::Reset).command(&format!("c1 put basket v{number}"));
     }

@@ -5,7 +5,7 @@ use crate::session::{Author, Presenting, Session, Stored};
 use crate::storage::library::Scope;
 
 /// In the tab's storage: the ID of the lesson that its author had open when the page closed.
-const AUTHORED: &str = "authored";
+pub(super) const AUTHORED: &str = "authored";
 
 impl Workspace {
     /// The state in which an interrupted presentation is over, and its whole document is open.

@@ -3,7 +3,11 @@
 
 use std::rc::Rc;
 
-use super::{EDITING, FREE_PLAY, OPEN, Work, Workspace, unreadable};
+use super::draft::DRAFT;
+use super::labels::OF_SHOWN;
+use super::presented::AUTHORED;
+use super::trial::TRIAL;
+use super::{EDITING, FREE_PLAY, OPEN, Work, Workspace, is_new_cluster, pointing_to, unreadable};
 use crate::course::study::Study;
 use crate::session::{Action, Navigate, Session, Stored};
 use crate::storage::library::{Content, Entry, Scope, Version};
@@ -11,6 +15,10 @@ use crate::storage::library::{Content, Entry, Scope, Version};
 /// In the tab's storage: the hash of the address when the page closed, then the file of what it
 /// showed. Of a stored document, only the bookmark is taken from there.
 pub(super) const SHOWN: &str = "on-screen";
+
+/// The names in the tab's storage that describe one page, and which the tab's next page overwrites.
+pub const PAGE_NOTES: [&str; 8] =
+    [SHOWN, OF_SHOWN, OPEN, FREE_PLAY, EDITING, AUTHORED, TRIAL, DRAFT];
 
 const NOT_REOPENED: &str =
     "The playground stopped twice, so your run was not reopened. It is under Tools, Your work.";
@@ -30,14 +38,15 @@ pub enum Arrival {
 
 /// Whether free play is all that the page shows, and has nothing in it.
 fn is_new_play(session: &Session) -> bool {
-    let is_empty = session.is_own() && session.document.tree.trunk().lines.is_empty();
-    is_empty && session.selection.tool.is_none() && session.notice.is_none()
+    is_new_cluster(session) && session.selection.tool.is_none()
 }
 
 impl Workspace {
     /// Notes what the page shows when it closes.
     pub fn close(&self, session: &Session, hash: &str) {
         let session = self.close_trial(session, hash).behind_copy();
+        // While this page was in the back/forward cache, another one may have noted its documents.
+        self.note_documents(&session);
         // Without its lesson, a lesson's script is of no use behind a gallery.
         let is_lesson = session.document.followed_lesson().is_some_and(|it| it.text.is_none());
         let is_covered = session.selection.tool.is_some_and(|it| it.is_full_width());
@@ -160,9 +169,7 @@ impl Workspace {
         if is_withheld {
             session = session.reduce(Action::Fail(NOT_REOPENED.into()));
         } else if let Some(entry) = closed.filter(|_| is_new_play(&session)) {
-            let text =
-                format!("This is a new cluster. “{}” is under Tools, Your work.", entry.name());
-            session = session.reduce(Action::Say(text));
+            session = session.reduce(pointing_to(&entry));
         }
         self.note(&session);
         (self.commit(session), shown.is_some())

@@ -9,7 +9,7 @@ use crate::storage::library::Scope;
 
 /// In the tab's storage: the step of the trial that was open when the page closed, and the hash of
 /// its address.
-const TRIAL: &str = "trial";
+pub(super) const TRIAL: &str = "trial";
 
 impl Workspace {
     /// Notes an open trial, and returns the state with its list of steps. Any other is returned as it is.
@@ -22,9 +22,7 @@ impl Workspace {
             return session.clone();
         };
         self.library.storage.write(Scope::Tab, TRIAL, &format!("{} {hash}", study.step));
-        let with_list = session.reduce(Navigate::EndTrial);
-        self.note_documents(&with_list);
-        with_list
+        session.reduce(Navigate::EndTrial)
     }
 
     /// The step of the trial that this page continues.
