@@ -202,7 +202,12 @@ impl Session {
             }
             // A newcomer who skips the first lesson has nothing to undo.
             Reader::Leaves => self.without_undo(Session::return_to_own),
-            Reader::PlaysFreely(true) => self.document_mut().set_activity(Activity::Sandbox(study)),
+            // `separate_lesson` puts the user's own lesson aside.
+            Reader::PlaysFreely(true) if self.document.identity.is_work => {
+                self.document_mut().set_activity(Activity::Sandbox(study));
+            }
+            // As a document of its own it gets a history entry, so Back returns to the lesson.
+            Reader::PlaysFreely(true) => self.leave_text(),
             Reader::PlaysFreely(false) => self.turn_to(step),
             Reader::GoesOn => {
                 self.switch(Place::Trunk);
