@@ -135,3 +135,40 @@ journey("a link that is pasted into the tab does not open inside the tool of the
   await expect(button(page, "Put")).toBeVisible();
   await expect(page.locator(".steps")).toBeHidden();
 });
+
+const LESSON = "#lesson=a-write-while-a-node-is-dead&step=2";
+
+journey("Back leads from Leave for free play to the lesson, and Forward to what was done there", { ...FREE, hash: LESSON }, async ({ page }) => {
+  await button(page, "Leave for free play").click();
+  await ask(page, "Put", { value: "tea" });
+  await back(page);
+  await expect(page.getByRole("heading", { name: "A node crashes" })).toBeVisible();
+  await page.goForward();
+  await expect(button(page, "Back to the lesson, step 2")).toBeVisible();
+  assert.match(await text(page), /tea/);
+});
+
+journey("Back and Forward between two pages of a tab return to what each had open", FREE, async ({ page, url }) => {
+  await ask(page, "Put");
+  await tool(page, "Edit steps");
+  await page.getByLabel("Title", { exact: true }).fill("Week 3");
+  await settled(page);
+  const own = await text(page);
+
+  // Another path loads another page, as the link to a release's directory does. Both end at #free.
+  await opened(page, url.replace("#free", `index.html${LESSON}`));
+  await button(page, "Leave for free play").click();
+  await ask(page, "Put", { value: "tea" });
+  await settled(page);
+  await page.evaluate(() => history.go(-2));
+  await page.waitForURL(url);
+  await begun(page);
+  await expect(page.locator(".editing")).toContainText("Week 3");
+  await expect(page.locator(".steps")).toBeVisible();
+  assert.equal(await text(page), own);
+
+  await page.evaluate(() => history.go(2));
+  await page.waitForURL(/index\.html#free/);
+  await begun(page);
+  assert.match(await text(page), /tea/);
+});

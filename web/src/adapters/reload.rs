@@ -9,7 +9,7 @@ use dynamo_merge::Draft;
 use dynamo_session::address::options::Screen;
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Action, Author, Merge, Select, Session};
-use dynamo_session::storage::workspace::{Arrival, Workspace};
+use dynamo_session::storage::workspace::{Arrival, PAGE_NOTES, Workspace};
 use dynamo_session::trace::asked::request_named;
 use gloo_timers::callback::Timeout;
 use wasm_bindgen::JsCast;
@@ -17,8 +17,10 @@ use web_sys::{
     Document, Event, EventInit, HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement,
 };
 
+use crate::adapters::history;
 use crate::kit::hooks::use_window_event;
 use crate::kit::prelude::*;
+use crate::platform::storage::Area;
 use crate::platform::{location, storage};
 use crate::state::store::Dispatch;
 
@@ -26,6 +28,8 @@ use crate::state::store::Dispatch;
 const MODE: &str = "mode";
 /// In storage: the get of the open merge table, then the choices.
 const MERGE: &str = "merge";
+/// In storage: the values that were typed for a conflict, and have not been put.
+const CONFLICT: &str = "conflict";
 /// In storage: the typed fields, one `ID=TEXT` in each line.
 const TYPED: &str = "typed";
 /// In storage: set by earlier releases while the list of steps was open.
@@ -34,6 +38,8 @@ const STEPS: &str = "steps";
 const ADDING: &str = "adding";
 /// In storage, from a panic to the next load: whether it was a repeated one, then the hash of the address.
 const PANIC: &str = "panic";
+/// Those that describe one page, like [`PAGE_NOTES`].
+const VIEW_NOTES: [&str; 5] = [MODE, MERGE, CONFLICT, TYPED, ADDING];
 
 thread_local! {
     /// Whether the program stopped just before this page was loaded.
@@ -77,6 +83,47 @@ fn arrival(hash: &str) -> Arrival {
     }
 }
 
+/// The names of all that a page notes for its next load.
+fn notes() -> Vec<&'static str> {
+    [&PAGE_NOTES[..], &VIEW_NOTES].concat()
+}
+
+/// The name of one page load's copy of a note.
+fn copy_name(load: u64, name: &str) -> String {
+    format!("left.{load}.{name}")
+}
+
+fn copy_note(tab: &Area, from: &str, to: &str) {
+    if !tab.read(from).is_some_and(|text| tab.write(to, &text)) {
+        tab.remove(to);
+    }
+}
+
+/// Copies this page's notes. A link to another path, such as a release's directory, loads another
+/// page in this tab, which overwrites them.
+fn back_up_notes() {
+    let tab = Area::tab();
+    for name in notes() {
+        copy_note(&tab, name, &copy_name(history::this_load(), name));
+    }
+}
+
+/// Removes the copies that this history entry's page has left. After Back or Forward, they replace
+/// the notes of whichever page came in between.
+fn take_back_notes(arrival: Arrival) {
+    let Some(load) = history::load_of_entry() else { return };
+    let is_return =
+        arrival == Arrival::Reload && navigation_type().as_deref() == Some("back_forward");
+    let tab = Area::tab();
+    for name in notes() {
+        let copy = copy_name(load, name);
+        if is_return {
+            copy_note(&tab, &copy, name);
+        }
+        tab.remove(&copy);
+    }
+}
+
 /// The page with the user's own run, and as it was before a reload. `begun` is the page that the
 /// address opens. `with_address` applies its options, unless the user has moved on from those.
 pub(crate) fn resumed(
@@ -86,7 +133,9 @@ pub(crate) fn resumed(
 ) -> Session {
     let section = begun.selection.tool;
     let hash = location::hash();
-    let (session, is_same) = workspace.start(begun, &hash, arrival(&hash));
+    let arrival = arrival(&hash);
+    take_back_notes(arrival);
+    let (session, is_same) = workspace.start(begun, &hash, arrival);
     IS_RESUMED.set(is_same);
     // A lesson starts again at its step.
     let is_restored = is_same && session.document.study().is_none();
@@ -137,6 +186,8 @@ fn stored_merge() -> Option<(RequestId, Rc<Draft>)> {
 pub(crate) fn use_reload(session: &Rc<Session>, dispatch: &Dispatch) {
     // The fields of a tool or of the merge form exist once it is open, which renews the selection.
     let waiting = use_mut_ref(|| {
+        let conflict = storage::read_here(CONFLICT).filter(|_| is_resumed());
+        dispatch.dialogs().conflict_draft = conflict.unwrap_or_default();
         let typed = storage::read_here(TYPED).filter(|_| is_resumed()).unwrap_or_default();
         typed.lines().map(String::from).collect::<Vec<_>>()
     });
@@ -164,8 +215,10 @@ pub(crate) fn use_reload(session: &Rc<Session>, dispatch: &Dispatch) {
         let merge = session.selection.merging.as_ref();
         let merge = merge.map(|it| format!("{}\n{}", it.read, it.draft.print()));
         storage::keep_here(MERGE, &merge.unwrap_or_default());
+        storage::keep_here(CONFLICT, &dispatch.dialogs().conflict_draft);
         let later: String = waiting.borrow().iter().map(|line| format!("{line}\n")).collect();
         storage::keep_here(TYPED, &(typed().unwrap_or_default() + &later));
+        back_up_notes();
     });
     // A browser discards a hidden tab without any further event.
     use_window_event("visibilitychange", {
