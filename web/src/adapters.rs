@@ -11,6 +11,7 @@ pub(crate) mod files;
 pub(crate) mod history;
 pub(crate) mod library;
 pub(crate) mod package;
+mod page_load;
 pub(crate) mod pictures;
 pub(crate) mod reload;
 mod standalone;

@@ -172,3 +172,16 @@ journey("Back and Forward between two pages of a tab return to what each had ope
   await begun(page);
   assert.match(await text(page), /tea/);
 });
+
+journey("a tab that was only hidden leaves no backup, which its duplicate would take for the newer state", FREE, async ({ page }) => {
+  const backups = () => page.evaluate(() => Object.keys(sessionStorage).filter((name) => name.includes("left.")));
+  await ask(page, "Put");
+  await page.evaluate(() => {
+    Object.defineProperty(document, "hidden", { value: true, configurable: true });
+    document.dispatchEvent(new Event("visibilitychange", { bubbles: true }));
+  });
+  assert.deepEqual(await backups(), []);
+  await page.reload();
+  await begun(page);
+  assert.deepEqual(await backups(), []);
+});

@@ -7,7 +7,6 @@ mod tab;
 mod visits;
 mod wait;
 
-use std::cell::Cell;
 use std::rc::Rc;
 
 use dynamo_session::address::entries::{Browser, Entries, Entry, Place, returned_to};
@@ -20,25 +19,11 @@ use visits::{OWN_RUN, Visits, run_of, section_of};
 use wait::Wait;
 use yew::functional::UseForceUpdateHandle;
 
-use crate::adapters::address;
+use crate::adapters::{address, page_load};
 use crate::kit::hooks::use_window_event;
 use crate::kit::prelude::*;
 use crate::platform::location::{self, is_embedded};
 use crate::state::store::Dispatch;
-
-thread_local! {
-    static LOAD: Cell<u64> = const { Cell::new(0) };
-}
-
-/// Identifies this page load in the entries that it writes.
-pub(crate) fn this_load() -> u64 {
-    LOAD.get()
-}
-
-/// The page load that has written the current entry.
-pub(crate) fn load_of_entry() -> Option<u64> {
-    Some(Tab::default().entry()?.place.load)
-}
 
 /// Where a load, a link, Back or Forward has led.
 #[derive(Clone, Copy, PartialEq)]
@@ -74,8 +59,7 @@ impl History {
     /// Begins at the entry that the page was loaded in. After a reload, its layers keep theirs.
     fn new(session: &Rc<Session>, page: UseForceUpdateHandle) -> History {
         let tab = Tab::default();
-        let load = Date::now() as u64;
-        LOAD.set(load);
+        let load = page_load::id();
         let entry = refreshed(tab.entry(), Place { load, run: run_of(session), id: load });
         History {
             tab,

@@ -1,6 +1,8 @@
 //! Restores the view and the typed fields if a tab loads the same address again. The documents
 //! themselves are the workspace's concern.
 
+mod backups;
+
 use std::cell::Cell;
 use std::rc::Rc;
 
@@ -9,7 +11,7 @@ use dynamo_merge::Draft;
 use dynamo_session::address::options::Screen;
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Action, Author, Merge, Select, Session};
-use dynamo_session::storage::workspace::{Arrival, PAGE_NOTES, Workspace};
+use dynamo_session::storage::workspace::{Arrival, Workspace};
 use dynamo_session::trace::asked::request_named;
 use gloo_timers::callback::Timeout;
 use wasm_bindgen::JsCast;
@@ -17,10 +19,8 @@ use web_sys::{
     Document, Event, EventInit, HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement,
 };
 
-use crate::adapters::history;
 use crate::kit::hooks::use_window_event;
 use crate::kit::prelude::*;
-use crate::platform::storage::Area;
 use crate::platform::{location, storage};
 use crate::state::store::Dispatch;
 
@@ -38,7 +38,7 @@ const STEPS: &str = "steps";
 const ADDING: &str = "adding";
 /// In storage, from a panic to the next load: whether it was a repeated one, then the hash of the address.
 const PANIC: &str = "panic";
-/// Those that describe one page, like [`PAGE_NOTES`].
+/// Those that describe one page, and which the tab's next page overwrites.
 const VIEW_NOTES: [&str; 5] = [MODE, MERGE, CONFLICT, TYPED, ADDING];
 
 thread_local! {
@@ -83,47 +83,6 @@ fn arrival(hash: &str) -> Arrival {
     }
 }
 
-/// The names of all that a page notes for its next load.
-fn notes() -> Vec<&'static str> {
-    [&PAGE_NOTES[..], &VIEW_NOTES].concat()
-}
-
-/// The name of one page load's copy of a note.
-fn copy_name(load: u64, name: &str) -> String {
-    format!("left.{load}.{name}")
-}
-
-fn copy_note(tab: &Area, from: &str, to: &str) {
-    if !tab.read(from).is_some_and(|text| tab.write(to, &text)) {
-        tab.remove(to);
-    }
-}
-
-/// Copies this page's notes. A link to another path, such as a release's directory, loads another
-/// page in this tab, which overwrites them.
-fn back_up_notes() {
-    let tab = Area::tab();
-    for name in notes() {
-        copy_note(&tab, name, &copy_name(history::this_load(), name));
-    }
-}
-
-/// Removes the copies that this history entry's page has left. After Back or Forward, they replace
-/// the notes of whichever page came in between.
-fn take_back_notes(arrival: Arrival) {
-    let Some(load) = history::load_of_entry() else { return };
-    let is_return =
-        arrival == Arrival::Reload && navigation_type().as_deref() == Some("back_forward");
-    let tab = Area::tab();
-    for name in notes() {
-        let copy = copy_name(load, name);
-        if is_return {
-            copy_note(&tab, &copy, name);
-        }
-        tab.remove(&copy);
-    }
-}
-
 /// The page with the user's own run, and as it was before a reload. `begun` is the page that the
 /// address opens. `with_address` applies its options, unless the user has moved on from those.
 pub(crate) fn resumed(
@@ -133,9 +92,13 @@ pub(crate) fn resumed(
 ) -> Session {
     let section = begun.selection.tool;
     let hash = location::hash();
-    let arrival = arrival(&hash);
-    take_back_notes(arrival);
-    let (session, is_same) = workspace.start(begun, &hash, arrival);
+    if navigation_type().as_deref() == Some("back_forward") {
+        backups::restore();
+    } else {
+        // After a reload, the notes are this page's own.
+        backups::take();
+    }
+    let (session, is_same) = workspace.start(begun, &hash, arrival(&hash));
     IS_RESUMED.set(is_same);
     // A lesson starts again at its step.
     let is_restored = is_same && session.document.study().is_none();
@@ -218,7 +181,6 @@ pub(crate) fn use_reload(session: &Rc<Session>, dispatch: &Dispatch) {
         storage::keep_here(CONFLICT, &dispatch.dialogs().conflict_draft);
         let later: String = waiting.borrow().iter().map(|line| format!("{line}\n")).collect();
         storage::keep_here(TYPED, &(typed().unwrap_or_default() + &later));
-        back_up_notes();
     });
     // A browser discards a hidden tab without any further event.
     use_window_event("visibilitychange", {
@@ -229,7 +191,12 @@ pub(crate) fn use_reload(session: &Rc<Session>, dispatch: &Dispatch) {
             }
         }
     });
-    use_window_event("pagehide", move |_| store.emit(()));
+    use_window_event("pagehide", move |_| {
+        store.emit(());
+        backups::make();
+    });
+    // A page that returns from the back/forward cache is not loaded again.
+    use_window_event("pageshow", |_| _ = backups::restore());
 }
 
 fn document() -> Option<Document> {
@@ -244,7 +211,8 @@ fn is_there(line: &str) -> bool {
 
 /// The content of all fields on the page.
 fn typed() -> Option<String> {
-    // These fields edit a document, which may have changed by the time they are restored.
+    // The fields of steps and dialogs are left out: they edit a document, which may have changed
+    // by the time they are restored.
     let selector = ".page :is(input, select, textarea)[id]:not(.steps *, dialog *)";
     let fields = document()?.query_selector_all(selector).ok()?;
     let field = |index| {

@@ -3,6 +3,7 @@
 use dynamo_session::address::entries::{Browser, Entry};
 use gloo_utils::window;
 
+use crate::adapters::page_load;
 use crate::platform::location::Form;
 use crate::platform::query::Query;
 
@@ -27,7 +28,7 @@ pub(crate) fn has_own_history() -> bool {
 
 impl Browser for Tab {
     fn entry(&self) -> Option<Entry> {
-        Entry::parse(&window().history().ok()?.state().ok()?.as_string()?)
+        page_load::current_entry()
     }
 
     fn push(&mut self, entry: &Entry) {
