@@ -16,4 +16,3 @@ pub(crate) mod score;
 pub(crate) mod slide;
 pub(crate) mod step;
 pub(crate) mod text;
-pub(crate) mod withheld;

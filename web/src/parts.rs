@@ -7,6 +7,7 @@ pub(crate) mod quorum_mode;
 pub(crate) mod reading;
 mod term;
 mod value;
+pub(crate) mod withheld;
 
 use std::fmt::Display;
 

@@ -9,10 +9,10 @@ use web_sys::HtmlElement;
 
 use super::problem::statement;
 use super::text::{Text, inlines};
-use super::withheld::show_answers;
 use crate::kit::hooks::use_size;
 use crate::kit::prelude::*;
 use crate::kit::tag;
+use crate::parts::withheld::show_answers;
 use crate::state::store::{Dispatch, use_dispatch};
 
 const GRADED: &str = "This task is graded. Exit to do it.";

@@ -26,7 +26,7 @@ use crate::kit::dialog::Dialog;
 use crate::kit::fields::is_within;
 use crate::kit::prelude::*;
 use crate::kit::tag;
-use crate::lesson::withheld::{self, is_withheld};
+use crate::parts::withheld::{self, is_withheld};
 use crate::platform::manual;
 use crate::platform::release::use_site;
 use crate::state::store::{Dispatch, use_dispatch};

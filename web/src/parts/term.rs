@@ -83,10 +83,12 @@ fn reveal(term: &NodeRef, definition: &NodeRef) -> Option<()> {
     let room_above = |element: &Element| {
         element.get_bounding_client_rect().top() - body.get_bounding_client_rect().top()
     };
-    let hidden = hidden_below(&definition);
-    // The whole definition matters most, then the term that closes it, then the room below.
-    let distance = (hidden + BELOW).min(room_above(&term.cast()?)).max(hidden);
-    let distance = distance.min(room_above(&definition));
+    let to_show_end = hidden_below(&definition);
+    let until_term_leaves = room_above(&term.cast()?);
+    let until_start_leaves = room_above(&definition);
+    // The room below is left only if the term stays in view too, because the term closes it.
+    let wanted = (to_show_end + BELOW).min(until_term_leaves).max(to_show_end);
+    let distance = wanted.min(until_start_leaves);
     body.set_scroll_top(body.scroll_top() + distance.max(0.0).ceil() as i32);
     Some(())
 }

@@ -57,10 +57,11 @@ impl Session {
 
     /// Gives every open task the result of "Show me", and reveals the slide if that was withheld.
     pub(super) fn show_answers(&mut self) {
-        let presenter = self.deck().map_or(Presenter::Teacher, |deck| deck.presenter);
+        // Outside a presentation, only the full page offers this, and its window has a teacher.
+        let of_window = self.deck().map_or(Presenter::Teacher, |deck| deck.presenter);
         let was_withheld = self.deck().is_some_and(|deck| deck.is_withheld());
         let Some(study) = self.document.study().cloned() else { return };
-        if !self.can_show_answers(presenter) {
+        if !self.can_show_answers(of_window) {
             return;
         }
         let tasks = self.user.grades.open_tasks(&study);

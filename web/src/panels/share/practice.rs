@@ -17,7 +17,7 @@ use crate::kit::dialog::Dialog;
 use crate::kit::fields::switch;
 use crate::kit::prelude::*;
 use crate::kit::tag;
-use crate::lesson::withheld;
+use crate::parts::withheld;
 use crate::platform::location::Form;
 use crate::platform::manual;
 use crate::platform::release::use_site;

@@ -134,7 +134,7 @@ pub(super) fn course() -> Vec<Entry> {
 
 /// An entry for each step and each review question. Options are left out, because most are false.
 fn steps(listed: &dynamo_lessons::Entry, number: usize, lesson: &Lesson) -> Vec<Entry> {
-    let entry = |step: usize, text: &str, question: &str, answer: &[Block]| {
+    let lesson_entry = |step: usize, text: &str, question: &str, answer: &[Block]| {
         let place = Place::Lesson { name: listed.name.clone(), number, step };
         let mut entry = Entry::new(place, &lesson.title, text);
         entry.headings.push(Passage::new(&english::capitalized(&listed.aim)));
@@ -149,11 +149,13 @@ fn steps(listed: &dynamo_lessons::Entry, number: usize, lesson: &Lesson) -> Vec<
             text = paragraphs(&lesson.about) + &text;
         }
         let is_exercise = matches!(step.act, Act::Goal(_));
-        entries.push(Entry { is_exercise, ..entry(index, &text, &question(step), &step.after) });
+        let entry = lesson_entry(index, &text, &question(step), &step.after);
+        entries.push(Entry { is_exercise, ..entry });
     }
     for review in &lesson.questions {
         let prompt = paragraphs(review.prompt.get(..1).unwrap_or_default());
-        let entry = entry(lesson.steps.len(), &prompt, &prompt, &review.answer);
+        // The prompt is both its text and its question. The review follows the last step.
+        let entry = lesson_entry(lesson.steps.len(), &prompt, &prompt, &review.answer);
         entries.push(Entry { is_exercise: true, ..entry });
     }
     entries

@@ -13,15 +13,15 @@ pub(crate) fn is_withheld(session: &Session) -> bool {
 }
 
 /// The button and its cost, if it is offered. `then` follows the click.
-pub(super) fn show_answers(
+pub(crate) fn show_answers(
     session: &Session,
     dispatch: &Dispatch,
     then: fn(&Dispatch),
 ) -> Option<Html> {
     let tasks = session.withheld_tasks(presenter());
-    // Until the student has chosen an attempt, none would pay.
-    let has_attempt = dispatch.workspace().homework.question(session).is_none();
-    if tasks.is_empty() || !has_attempt || !session.can_show_answers(presenter()) {
+    // Until the student has chosen an attempt, there is no score to charge.
+    let is_choosing_attempt = dispatch.workspace().homework.question(session).is_some();
+    if tasks.is_empty() || is_choosing_attempt || !session.can_show_answers(presenter()) {
         return None;
     }
     let results = session.results(session.document.study()?);
