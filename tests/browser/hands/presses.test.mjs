@@ -68,6 +68,7 @@ journey("a tap that was aimed at “Skip to the result” does not take the next
   await holdFrames(page);
   await button(page, "It succeeds").tap();
   const skip = await centre(button(page, "Skip to the result"));
+  await page.locator("html").evaluate((root) => root.classList.add("has-reaction-time"));
   // Time stands still for transitions, so the tap is as early on a slow machine as on a fast one.
   const protocol = await page.context().newCDPSession(page);
   await protocol.send("Animation.setPlaybackRate", { playbackRate: 0 });

@@ -1,4 +1,4 @@
-// Playwright acts faster than any person. These are the two places where the page can tell.
+// Playwright acts faster than any person. These are the places where the page can tell.
 import { setTimeout } from "node:timers/promises";
 
 const DOUBLE_TAP = 520;
@@ -29,6 +29,14 @@ function navigateAfterClosing(prototype, method) {
     await closing.waitFor({ state: "detached", timeout: 5_000 }).catch(() => {});
     return navigate.apply(this, args);
   };
+}
+
+// Runs in the page. After a motion, the tour's button takes no press for a reaction time. Tests have
+// none, unless they give the root this class.
+export function skipReactionTime() {
+  const sheet = new CSSStyleSheet();
+  sheet.replaceSync("html:not(.has-reaction-time) .tour-answers::after { transition: none; }");
+  document.adoptedStyleSheets.push(sheet);
 }
 
 export function keepHumanPace(page) {

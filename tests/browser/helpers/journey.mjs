@@ -11,7 +11,7 @@ import assert from "node:assert/strict";
 import { after } from "node:test";
 import { FAST, fixFrames } from "./frame-clock.mjs";
 import { test } from "../suite.mjs";
-import { keepHumanPace } from "./human-pace.mjs";
+import { keepHumanPace, skipReactionTime } from "./human-pace.mjs";
 import { launch, opened, openTab, serve } from "./support.mjs";
 import { finishActionsAtOnce } from "./waiting.mjs";
 import { FONTS } from "./windows.mjs";
@@ -66,6 +66,7 @@ function withWideFont(browser) {
     const context = await newContext(options);
     context.on("page", keepHumanPace);
     await context.addInitScript(finishActionsAtOnce);
+    await context.addInitScript(skipReactionTime);
     await context.addInitScript((font) => {
       const sheet = new CSSStyleSheet();
       sheet.replaceSync(`html:root { --font: ${font}; }`);
