@@ -110,6 +110,10 @@ impl Tuning {
         let mut is_tie = false;
         for (pick, trial) in picks.iter().zip(trials).take(deciding) {
             let doubt = match self.punctuality(trial) {
+                // More runs cannot make up for another requirement that it breaks.
+                Punctuality::Close if !pick.unmet.is_empty() => {
+                    format!(" {} is within sampling error of the target.", pick.configuration)
+                }
                 Punctuality::Close => format!(
                     " This is a tie: {} is within sampling error of the target. Add more runs.",
                     pick.configuration

@@ -131,6 +131,19 @@ fn a_latency_within_sampling_error_of_the_target_is_a_tie() {
 }
 
 #[test]
+fn a_conflict_that_more_runs_cannot_settle_is_not_called_a_tie() {
+    let cluster = "nodes=3&data-centres=3&percentile=95";
+    let tuning = tuned(&format!("{cluster}&target=30"), 2, Depth::Advice);
+    let service = tuning.advice().expect("advice").picks[1].configuration;
+    let rows = tuning.rows();
+    let row = rows.iter().find(|row| row.configuration == service).expect("its row");
+    let p95 = row.trial.figures.columns[1].value.expect("an estimate");
+    let reason = advice(&format!("{cluster}&target={p95}"), 2).reason;
+    assert!(reason.contains("Choose which side") && reason.contains("sampling error"), "{reason}");
+    assert!(!reason.contains("a tie") && !reason.contains("more runs"), "{reason}");
+}
+
+#[test]
 fn nothing_is_claimed_about_requests_that_were_not_simulated() {
     let only_reads = advice("reads=100&percentile=95", 1);
     assert!(only_reads.reason.contains("95% of reads succeed"), "{}", only_reads.reason);
