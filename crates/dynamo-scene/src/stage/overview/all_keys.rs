@@ -22,6 +22,7 @@ use super::look::{self, Look};
 use super::outage;
 use super::spokes::Spokes;
 use crate::layout::area::Area;
+use crate::layout::detail::Detail;
 use crate::palette::node_class;
 use crate::shape::{Item, Shape};
 use crate::stage::messages::flight::part;
@@ -172,7 +173,12 @@ pub(in crate::stage) fn paint_hints(
         } else {
             shown_share(scene, placement, *node)
         };
-        let (tile, Some(text)) = (Area::new(spot.at, plan.detail.size()), text) else { continue };
+        let Some(mut text) = text else { continue };
+        // Beside a node without a name, the figure would read as that of the whole cluster.
+        if plan.detail == Detail::Dot {
+            text = format!("{}: {text}", scene.view.name(*node));
+        }
+        let tile = Area::new(spot.at, plan.detail.size());
         let places = beside(tile, (text_width(&text, SMALLEST * 0.9), 12.0), 2.5);
         if scene.view.nodes[node].is_up()
             && let Some(area) = room.take_clear(places)
