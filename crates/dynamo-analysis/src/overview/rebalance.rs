@@ -27,7 +27,7 @@ pub struct Rebalance {
     pub is_latest: bool,
     /// Whether a node has left and joins again, to change its weight.
     pub is_rejoin: bool,
-    /// How many replicas each sender has given each receiver.
+    /// How many replicas each sender has transferred to each receiver.
     pub flows: Map<(NodeId, NodeId), u32>,
     /// The number of the record that sent the last of them.
     transfers: Map<(NodeId, NodeId), u32>,
@@ -39,7 +39,7 @@ pub struct Rebalance {
     pub orphans: u32,
     /// The removed node that has them all, if there is one.
     pub orphans_on: Option<NodeId>,
-    /// The replicas that were copied, in order.
+    /// The replicas that have reached a new owner, in order.
     moved: Vec<(NodeId, Key)>,
     dropped: Map<NodeId, u32>,
 }
@@ -101,44 +101,55 @@ impl Rebalance {
         // The last of several changes counts, even if it copies nothing.
         last = last.max(submission(stamp));
 
+        let existed = |spoke: &&Spoke| {
+            let first = view.dot_events.get(&spoke.key).and_then(|it| it.first());
+            agreed.is_none_or(|agreed| first.is_some_and(|it| *it < agreed))
+        };
+        let spokes: Vec<&Spoke> = inventory.spokes.iter().filter(existed).collect();
+        // A write or a repair can reach a new owner first. That replica moves without any step.
+        for spoke in &spokes {
+            for node in new_owners(view, &rings, spoke.position) {
+                if spoke.dots.iter().any(|dot| dot.node == node && dot.state.is_replica()) {
+                    replicas.entry((node, &spoke.key)).or_default();
+                }
+            }
+        }
+
         let n = rings[1].replicas(view.founding.n());
         let is_copy = |step: &&Step| matches!(step, Step::Copied { .. });
-        let copied = replicas.iter().filter(|(_, steps)| steps.iter().any(is_copy));
-        let mut copied: Vec<&Key> = copied.map(|((_, key), _)| *key).collect();
-        copied.sort_unstable();
-        // A put during the change goes to the new owner too, so its key needs no copy. That owner has
-        // no gain from it, and so the old one has no loss.
+        let arrived =
+            replicas.iter().filter(|(_, steps)| steps.is_empty() || steps.iter().any(is_copy));
+        let mut arrived: Vec<&Key> = arrived.map(|((_, key), _)| *key).collect();
+        arrived.sort_unstable();
+        // A key that is first put after the agreement goes to both owners. The new one has no gain
+        // from it, and so the old one has no loss.
         let has_come_by_put = |key: &Key| {
             let last_put = view.dot_events.get(key).and_then(|puts| puts.last()).copied();
-            last_put > began && copied.binary_search(&key).is_err() && has_new_owner(&rings, key, n)
+            last_put > began
+                && arrived.binary_search(&key).is_err()
+                && !new_owners(view, &rings, rings[1].position(key)).is_empty()
         };
-        let mut copies = Vec::new();
+        let mut moved = Vec::new();
+        let mut flows = Map::new();
+        let mut transfers = Map::new();
         let mut dropped = Map::new();
         for (&(node, key), steps) in replicas.iter() {
-            match (steps[0], steps[steps.len() - 1]) {
+            match (steps.first(), steps.last()) {
+                (None, _) => moved.push((node, key.clone())),
                 // A key that is written during its transfer is copied twice, but moves once.
-                (Step::Copied { from, sent, .. }, Step::Copied { .. }) => {
-                    copies.push((node, key, *sent, *from));
+                (Some(Step::Copied { from, sent, .. }), Some(Step::Copied { .. })) => {
+                    moved.push((node, key.clone()));
+                    *flows.entry((*from, node)).or_default() += 1;
+                    let last = transfers.entry((*from, node)).or_default();
+                    *last = sent.0.max(*last);
                 }
-                (Step::Dropped(..), Step::Dropped(..)) if !has_come_by_put(key) => {
+                (Some(Step::Dropped(..)), Some(Step::Dropped(..))) if !has_come_by_put(key) => {
                     *dropped.entry(node).or_default() += 1;
                 }
                 // A replica that has left a node and returned, or the reverse, has not moved.
                 _ => {}
             }
         }
-        let mut flows = Map::new();
-        let mut transfers = Map::new();
-        for &(to, _, sent, from) in &copies {
-            *flows.entry((from, to)).or_default() += 1;
-            let last = transfers.entry((from, to)).or_default();
-            *last = sent.0.max(*last);
-        }
-        let existed = |spoke: &&Spoke| {
-            let first = view.dot_events.get(&spoke.key).and_then(|it| it.first());
-            agreed.is_none_or(|agreed| first.is_some_and(|it| *it < agreed))
-        };
-        let spokes: Vec<&Spoke> = inventory.spokes.iter().filter(existed).collect();
         let is_rejoin = leave.is_some() && matches!(entry.change, Change::Join(_));
         let resizes = !is_rejoin && rings[0].members().len() != rings[1].members().len();
         let is_orphan = |spoke: &&&Spoke| {
@@ -160,15 +171,20 @@ impl Rebalance {
             transfers,
             replicas: spokes.len() as u32 * u32::from(n),
             modulo: resizes.then(|| by_modulo([&rings[0], &rings[1]], n, &spokes)),
-            moved: copies.into_iter().map(|it| (it.0, it.1.clone())).collect(),
+            moved,
             dropped,
             rings,
         })
     }
 
-    /// How many replicas have been copied.
+    /// How many replicas have reached a new owner, in whatever way.
     pub fn moved(&self) -> u32 {
         self.moved.len() as u32
+    }
+
+    /// How many of them a write or a repair has brought, so that they needed no transfer.
+    pub fn moved_without_transfer(&self) -> u32 {
+        self.moved() - self.flows.iter().map(|it| *it.1).sum::<u32>()
     }
 
     /// The last message with which one node gave another a replica.
@@ -183,7 +199,7 @@ impl Rebalance {
 
     /// How many replicas a node has received, less those that it has deleted.
     pub fn gain(&self, node: NodeId) -> i64 {
-        let received: u32 = self.flows.iter().filter(|it| it.0.1 == node).map(|it| *it.1).sum();
+        let received = self.moved.iter().filter(|it| it.0 == node).count() as u32;
         i64::from(received) - i64::from(self.dropped.get(&node).copied().unwrap_or_default())
     }
 }
@@ -212,13 +228,16 @@ fn ring_at_submission(trace: &Trace, view: &View, stored: EventId) -> Option<Sha
     Some(view.founding.with(History::clone(history)).ring.clone())
 }
 
-/// Whether the second ring gives a key to a node that the first does not.
-fn has_new_owner(rings: &[Shared<Ring>; 2], key: &Key, n: u8) -> bool {
-    let [old, new] = rings.each_ref().map(|ring| {
-        let list = ring.preference_of(ring.partition_of(ring.position(key)), n);
-        list.primaries().to_vec()
-    });
-    new.iter().any(|node| !old.contains(node))
+/// The nodes that store a position on the second ring, but not on the first.
+fn new_owners(view: &View, rings: &[Shared<Ring>; 2], position: Position) -> Vec<NodeId> {
+    let owners = |ring: &Ring| {
+        let n = ring.replicas(view.founding.n());
+        ring.preference_of(ring.partition_of(position), n).primaries().to_vec()
+    };
+    let old = owners(&rings[0]);
+    let mut new = owners(&rings[1]);
+    new.retain(|node| !old.contains(node));
+    new
 }
 
 /// Whether a node that has just left joins with another weight, and no other command came between.

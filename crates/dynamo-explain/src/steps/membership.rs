@@ -20,7 +20,7 @@ use super::timeline::{At, Timeline};
 use super::writes::WriteWords;
 use crate::phrases::members::{self, completed};
 use crate::phrases::overview::{hops_caption, news, unit};
-use crate::phrases::{key_words, length, shares};
+use crate::phrases::{Names, key_words, length, shares};
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Changes {
@@ -182,6 +182,7 @@ pub(super) fn moves(view: &View, it: &Rebalance) -> String {
     let givers = || named(view, it.flows.keys().map(|it| it.0));
     let takers = || named(view, it.flows.keys().map(|it| it.1));
     let is_only = |node: NodeId| it.flows.keys().all(|it| it.1 == node);
+    let done = completed(&it.change, Names::of(view));
     match it.change {
         _ if !it.is_done
             && let Some(stall) = Stall::of(view) =>
@@ -207,15 +208,20 @@ pub(super) fn moves(view: &View, it: &Rebalance) -> String {
                 .orphans_on
                 .map_or("no member".into(), |node| format!("only {}", view.name(node)));
             let keys = english::counted(it.orphans, "key");
-            format!("{}. {keys} had to move, but {holder} has a copy.", news(view, &it.change))
+            format!("{done} {keys} had to move, but {holder} has a copy.")
         }
         // The cluster cannot know what only a dead node stores, and a giver may lack a key.
         _ if it.moved() == 0
             && (it.change.dead_node().is_some() || has_new_owner(view, old, new)) =>
         {
-            format!("{}. Nothing was copied.", news(view, &it.change))
+            format!("{done} Nothing was copied.")
         }
         _ if it.moved() == 0 => "The ring has changed, and no stored key had to move.".into(),
+        // Only a transfer has a giver to name.
+        _ if it.flows.is_empty() => format!("{done} {moved} moved through writes or repairs."),
+        _ if let count @ 1.. = it.moved_without_transfer() => {
+            format!("{done} {moved} moved, {count} through writes or repairs.")
+        }
         Change::Join(dynamo_core::Member { node, .. }) | Change::Replace { new: node, .. }
             if is_only(node) =>
         {

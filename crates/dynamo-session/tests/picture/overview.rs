@@ -20,7 +20,9 @@ use dynamo_sim::{Moment, Time, TraceEvent, View};
 
 use super::shapes::{Bounds, Picture, has};
 use super::{SIZES, check_node_reach, check_room};
-use crate::integration::driver::{Case, Dice, after, after_all, command, opened, view, with_setup};
+use crate::integration::driver::{
+    Case, Dice, after, after_all, caption, command, opened, view, with_setup,
+};
 
 fn picture(session: &Session, mode: Mode, size: Size) -> Picture {
     let sight = RingData { mode, ..RingData::of(session, session.playhead()) };
@@ -552,6 +554,50 @@ fn what_the_donors_of_a_join_lose_under_traffic_is_what_the_newcomer_gains() {
         assert!(change.is_done && change.gain(NodeId(6)) > 0, "{gains:?}");
         assert_eq!(gains.iter().sum::<i64>(), 0, "seed {seed}: {gains:?}");
     }
+}
+
+/// Two nodes are down under traffic, so that a join has to wait for them.
+const BLOCKED_JOIN: &str = "setup nodes=8 seed=2424 positions=even latency=lognormal-4ms-7ms \
+    client-timeout=500ms deadline=120ms exchange-every=never\n\
+    at 1ms workload clients=6 rate=200 reads=0.6 keys=60 skew=1 length=unlimited\n\
+    at 6.667302s crash n3\nat 6.667302s crash n2\nat 12.583617s join n9\n\
+    at 23.499828s restart n3\nat 23.499828s restart n2\nuntil 30s";
+
+#[test]
+fn a_replica_that_traffic_brought_to_its_new_owner_has_moved() {
+    let session = at(BLOCKED_JOIN, 29.3).reduce(Select::Mode(Mode::Keys));
+    let now = view(&session);
+    let change = session.document.run.placement(&now, None).rebalance.clone().expect("a join");
+    let stored = replicas(&now, NodeId(9));
+    assert_eq!((stored.len(), change.moved(), change.gain(NodeId(9))), (22, 22, 22));
+    assert!(stored.iter().all(|key| change.has_moved(NodeId(9), key)));
+    assert_eq!(now.nodes.keys().map(|node| change.gain(*node)).sum::<i64>(), 0);
+    assert_eq!(caption(&session), "n9 has joined. 22 replicas moved through writes or repairs.");
+}
+
+#[test]
+fn a_finished_change_that_copied_nothing_is_not_said_to_go_on() {
+    let script = "setup nodes=3 n=1 r=1 w=1 positions=\"n1: 9, n2: 40, n3: 70, n4: 11\" \
+        key-positions=\"a: 10\" anti-entropy=off\n\
+        at 0s c1 put a x\nat 1s wipe n2\nat 2s restart n2\nat 5s join n4\nuntil 30s";
+    let caption = caption(&at(script, 29.0).reduce(Select::Mode(Mode::Keys)));
+    assert!(caption.starts_with("n4 has joined. "), "{caption}");
+}
+
+#[test]
+fn a_count_beside_a_node_without_a_name_says_whose_it_is() {
+    let session = at(BLOCKED_JOIN, 12.5);
+    let mut nameless = 0;
+    for height in (110..260).step_by(10) {
+        let picture = picture(&session, Mode::Keys, Size::new(300.0, f64::from(height)));
+        for node in view(&session).nodes.keys().map(NodeId::to_string) {
+            let has_name = text(&picture, &format!("node.{node}.name")).is_some();
+            nameless += usize::from(!has_name);
+            let Some(count) = text(&picture, &format!("node.{node}.hints")) else { continue };
+            assert!(has_name || count.starts_with(&node), "{count} on {node} at {height}");
+        }
+    }
+    assert!(nameless > 0);
 }
 
 #[test]
