@@ -106,6 +106,7 @@ journey("a widget leads to its first control, and shows the rest of the quorum",
   await opened(page, url.replace(/\?.*/, "?embed&controls=crash#open=figure-2&t=end"));
   await expect(main).toHaveText(["Crash"]);
   await expect(page.locator(".fixed-setting")).toHaveCount(0);
+  await page.locator("[data-id='stop.n4']").hover();
   await button(page, "Crash D").click();
   await expect.poll(() => text(page)).toMatch(/crash D/);
 });
