@@ -122,5 +122,7 @@ export function reorderFunctions(path) {
   const wasmOpt = fileURLToPath(import.meta.resolve("binaryen/bin/wasm-opt"));
   // Reading the module moves values from the stack into locals. Only at these levels does writing undo that.
   const compact = ["--optimize-level=2", "--shrink-level=2", "--reorder-locals"];
-  execFileSync(process.execPath, [wasmOpt, path, ...compact, "--reorder-functions-by-name", "--output", path]);
+  // No tool reads the module after this one.
+  const strip = ["--strip-producers", "--strip-target-features"];
+  execFileSync(process.execPath, [wasmOpt, path, ...compact, "--reorder-functions-by-name", ...strip, "--output", path]);
 }
