@@ -111,8 +111,9 @@ proptest! {
         let mark = point(find(&items, "key.mark").unwrap());
         let start = find(&items, "walk.lead").map_or(mark, |lead| arcs(lead)[0].1);
         let mut tokens = tokens(&items);
-        // A key in the hairline gap between two ranges cannot be read.
-        prop_assume!(tokens.iter().all(|(at, _)| turn(*at, start) > 0.005 && turn(start, *at) > 1e-4));
+        // A key in the hairline gap between two ranges cannot be read. The centroid of its marker
+        // is up to 0.04 pixels, or 1.7e-4 radians, behind the key, so that gap counts too.
+        prop_assume!(tokens.iter().all(|(at, _)| turn(*at, start) > 0.005 && turn(start, *at) > 2e-4));
         tokens.sort_by(|a, b| turn(start, a.0).total_cmp(&turn(start, b.0)));
         let mut met: Vec<NodeId> = Vec::new();
         for (_, node) in &tokens {
