@@ -3,7 +3,7 @@
 
 use dynamo_analysis::overview::Mode;
 use dynamo_core::{Key, NodeId};
-use dynamo_explain::steps::{Caption, Cue};
+use dynamo_explain::steps::{Caption, Cue, StepKind};
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::document::player::Speed;
 use dynamo_session::session::{
@@ -310,7 +310,14 @@ fn after_a_wipe_and_restart_a_get_comes_before_anti_entropy() {
             let has_hint =
                 view(&down).nodes.values().any(|it| it.hints().any(|hint| hint.0 == NodeId(3)));
             let restarted = watched(&down, &["restart n3"]);
-            assert_eq!(stores_basket(&restarted, 3), has_hint, "{seed}: {}", caption(&restarted));
+            // Playback waits for that hint, unless anti-entropy is faster and would hide the loss.
+            let steps = restarted.document.run.index().steps.all();
+            let mut later = steps.iter().filter(|step| step.start >= down.playhead());
+            let first =
+                later.find(|step| matches!(step.kind, StepKind::Handoff | StepKind::Repair));
+            let is_handed_off = has_hint && first.is_some_and(|it| it.kind == StepKind::Handoff);
+            let caption = caption(&restarted);
+            assert_eq!(stores_basket(&restarted, 3), is_handed_off, "{seed}: {caption}");
         }
     }
     let lines = [PUT, "wipe n3", "restart n3", "c1 get basket via n5"];
