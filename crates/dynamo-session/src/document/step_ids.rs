@@ -73,12 +73,18 @@ impl StepIds {
     /// New IDs for all lines of a tree.
     pub(super) fn new(tree: &BranchTree) -> StepIds {
         let mut ids = StepIds::default();
-        ids.assign("", &tree.trunk().lines, &[], &[]);
+        ids.assign("", &vec![None; tree.trunk().lines.len()], &[]);
         // A parent comes before its children.
         for (index, branch) in tree.branches().iter().enumerate() {
             let inherited = ids.of_run(tree, branch.parent);
             let own = tree.script(Place::Branch(index)).lines;
-            ids.assign(&branch.name, &own, &tree.script(branch.parent).lines, &inherited);
+            let parent = tree.script(branch.parent).lines;
+            let mut sources = predecessors(&parent, &own);
+            // No edit has led from the parent to the branch, so an equal time is a coincidence.
+            for (line, source) in own.iter().zip(&mut sources) {
+                source.take_if(|index| parent[*index].command != line.command);
+            }
+            ids.assign(&branch.name, &sources, &inherited);
         }
         ids
     }
@@ -88,9 +94,9 @@ impl StepIds {
     }
 
     /// Gives each line of a run the ID of the old line that it continues, or else a new one.
-    fn assign(&mut self, run: &str, new: &[Line], old: &[Line], old_ids: &[StepId]) {
-        let mut ids = Vec::with_capacity(new.len());
-        for predecessor in predecessors(old, new) {
+    fn assign(&mut self, run: &str, predecessors: &[Option<usize>], old_ids: &[StepId]) {
+        let mut ids = Vec::with_capacity(predecessors.len());
+        for predecessor in predecessors {
             match predecessor.and_then(|line| old_ids.get(line)) {
                 Some(id) => ids.push(*id),
                 None => {
@@ -183,7 +189,7 @@ impl Document {
         let old_ids = old.step_ids.of_run(&old.tree, source);
         let ids = Rc::make_mut(&mut self.0.step_ids);
         ids.next = ids.next.max(old.step_ids.next);
-        ids.assign(run_name(&self.0.tree, place), &new_lines, &old_lines, &old_ids);
+        ids.assign(run_name(&self.0.tree, place), &predecessors(&old_lines, &new_lines), &old_ids);
     }
 
     /// Keeps the IDs of a branch that has got another name.

@@ -229,7 +229,8 @@ fn the_edits_of_version_0_2_6_are_imported_once() {
 
 #[test]
 fn no_change_of_a_document_passes_it_to_another_step() {
-    for seed in dynamo_seeds::seeds(10) {
+    // With the first, a branch has another command at the time of its parent's edited step.
+    for seed in [907_114_531].into_iter().chain(dynamo_seeds::seeds(10)) {
         let mut dice = Dice(seed);
         let mut tab = Tab::first();
         for number in 0..20 {
