@@ -1,5 +1,5 @@
-//! Gives the release page a stack of 512 KiB instead of 1 MiB. Its static data then lies below
-//! 1 MiB, where each of some 20,000 addresses in the code takes three bytes instead of four.
+//! Gives the release page a stack of 512 KiB instead of 1 MiB. Most of its static data then lies
+//! below 1 MiB, where an address in the code takes three bytes instead of four.
 
 use std::env;
 

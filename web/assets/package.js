@@ -26,12 +26,23 @@
     reader.readAsDataURL(blob);
   });
 
-  /** The licence notices: a file beside the page, or a part of a page that is one file. */
-  const licenses = async () => document.querySelector("meta[name=licenses]")?.getAttribute("content")
-    ?? (await download("licenses.txt")).text();
+  /**
+   * Packages need these files, but the page does not, so a visit downloads none of them.
+   * @typedef {Record<string, string>} Attachments their texts, by file name
+   */
+  const ATTACHMENTS = ["licenses.txt", "scorm.js"];
 
-  /** @type {(notices: string) => string} */
-  const licensesTag = (notices) => `<meta name="licenses" content="${escaped(notices)}">`;
+  /**
+   * A page that is one file contains its attachments. Any other has them beside it.
+   * @returns {Promise<Attachments>}
+   */
+  const readAttachments = async () => Object.fromEntries(await Promise.all(ATTACHMENTS.map(async (name) => {
+    const contained = document.querySelector(`meta[name="${name}"]`)?.getAttribute("content");
+    return [name, contained ?? await (await download(name)).text()];
+  })));
+
+  /** @type {(attachments: Attachments) => string} */
+  const attachmentTags = (attachments) => ATTACHMENTS.map((name) => `<meta name="${name}" content="${escaped(attachments[name])}">`).join("");
 
   /**
    * A script that gives start.js the compressed module. It keeps its own element, which leaves the
@@ -61,10 +72,11 @@
       return tag(part.localName === "script" ? "script" : "style", url ? await (await download(url)).text() : part.innerHTML);
     });
     const [program, ...inlined] = await Promise.all([moduleScript(), ...parts]);
-    const copied = [...head.querySelectorAll("title, meta[name]:not([name=program], [name=lesson], [name=licenses])")].map((it) => it.outerHTML);
+    const replaced = ["program", "lesson", ...ATTACHMENTS].map((name) => `[name="${name}"]`).join(", ");
+    const copied = [...head.querySelectorAll(`title, meta[name]:not(${replaced})`)].map((it) => it.outerHTML);
     return new Blob([
       `<!doctype html><html lang="en"><meta charset="utf-8"><meta http-equiv="Content-Security-Policy" content="${POLICY}">`,
-      `<meta name="program"><meta name="lesson" content="${escaped(lesson)}">`, ...copied, licensesTag(await licenses()), ...inlined,
+      `<meta name="program"><meta name="lesson" content="${escaped(lesson)}">`, ...copied, attachmentTags(await readAttachments()), ...inlined,
       '<p class="loading" role="status">…</p>', tag("script", program),
     ], { type: "text/html" });
   };
@@ -131,17 +143,15 @@
    * A SCORM 1.2 package.
    * @param {string} title
    * @param {BlobPart} page the playground as one file
-   * @param {BlobPart} adapter scorm.js
    * @param {string} name a built-in lesson, unless the page contains its own
-   * @param {string} [notices] the licences, by default those of the running page
+   * @param {Attachments} [attachments] by default those of the running page
    */
-  const scorm = async (title, page, adapter, name = "", notices = undefined) => zip({
+  const scorm = async (title, page, name = "", attachments = undefined) => zip({
     "imsmanifest.xml": manifest(name, escaped(title)),
     "index.html": launcher(name, escaped(title)),
-    "scorm.js": adapter,
     "playground.html": page,
-    "licenses.txt": notices ?? await licenses(),
+    ...attachments ?? await readAttachments(),
   });
 
-  Object.assign(globalThis, { dynamoPackage: { POLICY, html, licensesTag, packedScript, scorm } });
+  Object.assign(globalThis, { dynamoPackage: { ATTACHMENTS, POLICY, attachmentTags, html, packedScript, scorm } });
 }

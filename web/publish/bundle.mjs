@@ -11,6 +11,9 @@ const read = (name) => readFileSync(join(DIST, name), "utf8");
 const inline = (text) => `<script>${text.replaceAll("</script", "<\\/script")}</script>`;
 const icon = (name) => `data:image/svg+xml;base64,${Buffer.from(read(name)).toString("base64")}`;
 
+/** @returns {Record<string, string>} The files that every package contains, by name. */
+export const attachments = () => Object.fromEntries(dynamoPackage.ATTACHMENTS.map((name) => [name, read(name)]));
+
 /** Writes the module as a script, which `bundle` needs. */
 export async function packModule() {
   const wasm = readdirSync(DIST).find((name) => name.endsWith(".wasm"));
@@ -26,7 +29,7 @@ export function bundle() {
     // Before scripts are inlined: they may contain these tags as text.
     .replace("</head>", `<script src="./${js}"></script></head>`)
     .replace("</body>", () => `${inline(program)}\n</body>`)
-    .replace(/<link [^>]*rel="?license[^>]*>/, () => dynamoPackage.licensesTag(read("licenses.txt")))
+    .replace(/<link [^>]*rel="?license[^>]*>/, () => dynamoPackage.attachmentTags(attachments()))
     .replace(names, 'data-js="" data-wasm=""')
     .replaceAll(/<a [^>]*article-link.*?<\/a>/g, "")
     .replace(/<noscript class="stills">.*?<\/noscript>/, "")

@@ -3,18 +3,17 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import "../assets/package.js";
 import { DIST } from "./browser.mjs";
+import { attachments } from "./bundle.mjs";
 
 const LESSONS = join(import.meta.dirname, "..", "..", "crates", "dynamo-lessons", "lessons");
 
 export async function packLessons() {
   const playground = readFileSync(join(DIST, "playground.html"));
-  const script = readFileSync(join(import.meta.dirname, "..", "assets", "scorm.js"));
-  const notices = readFileSync(join(DIST, "licenses.txt"), "utf8");
   mkdirSync(join(DIST, "scorm"), { recursive: true });
   for (const file of readdirSync(LESSONS).filter((file) => !["README.md", "glossary.md"].includes(file))) {
     const name = file.replace(/\.md$/, "");
     const title = readFileSync(join(LESSONS, file), "utf8").match(/^# (.+)$/m)[1].trim();
-    const zip = await dynamoPackage.scorm(title, playground, script, name, notices);
+    const zip = await dynamoPackage.scorm(title, playground, name, attachments());
     writeFileSync(join(DIST, "scorm", `${name}.zip`), Buffer.from(await zip.arrayBuffer()));
   }
 }

@@ -1,4 +1,4 @@
-// Every published copy of the page carries its licence notices.
+// Every published copy of the page carries its licence notices, and can make a complete package.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -9,8 +9,15 @@ import { DIST, opened } from "../helpers/support.mjs";
 
 const read = (name) => readFileSync(new URL(`../../../${name}`, import.meta.url), "utf8");
 const NOTICES = read("web/licenses/licenses.txt");
+const ADAPTER = read("web/assets/scorm.js");
 const DECODER_NOTICE = read("web/licenses/xz-decompress.txt");
 const inZip = (path, name = "licenses.txt") => Buffer.from(unzipSync(readFileSync(path))[name]).toString();
+
+function assertComplete(zip) {
+  assert.equal(inZip(zip), NOTICES);
+  assert.equal(inZip(zip, "scorm.js"), ADAPTER);
+  assert.equal(inZip(zip, "playground.html").split(/<meta name="scorm.js" content="\/\//).length, 2, "It has the adapter once.");
+}
 
 async function download(page, control) {
   const [file] = await Promise.all([page.waitForEvent("download"), control.click()]);
@@ -29,9 +36,9 @@ async function underHelp(page) {
 journey("the site, the single files and the SCORM packages have the licences", { hash: "#lesson=gossip" }, async ({ page, browser }) => {
   for (const text of [read("LICENSE-MIT"), read("LICENSE-APACHE"), "\nyew v"]) assert.ok(NOTICES.includes(text));
   assert.equal(await underHelp(page), NOTICES);
-  assert.equal(inZip(join(DIST, "scorm", "gossip.zip")), NOTICES);
+  assertComplete(join(DIST, "scorm", "gossip.zip"));
   await tool(page, "Share");
-  assert.equal(inZip(await download(page, button(page, "SCORM package"))), NOTICES);
+  assertComplete(await download(page, button(page, "SCORM package")));
 
   const files = [await download(page, button(page, "HTML file")), join(DIST, "playground.html")];
   const context = await browser.newContext({ offline: true });
@@ -42,7 +49,7 @@ journey("the site, the single files and the SCORM packages have the licences", {
     assert.equal(await underHelp(offline), NOTICES);
     await tool(offline, "Share");
     const zip = await download(offline, button(offline, "SCORM package"));
-    assert.equal(inZip(zip), NOTICES);
+    assertComplete(zip);
     assert.equal(inZip(zip, "playground.html").split(DECODER_NOTICE).length, 2, "It has the packed module once.");
   }
   await context.close();

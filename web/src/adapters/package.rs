@@ -14,7 +14,7 @@ extern "C" {
     async fn html(lesson: &str) -> Result<JsValue, JsValue>;
 
     #[wasm_bindgen(catch)]
-    async fn scorm(title: &str, page: JsValue, adapter: &str) -> Result<JsValue, JsValue>;
+    async fn scorm(title: &str, page: JsValue) -> Result<JsValue, JsValue>;
 }
 
 /// A file that plays a lesson without this site.
@@ -31,9 +31,7 @@ impl Package {
         let page = html(lesson).await?;
         Ok(match self {
             Package::Html => ("html", page),
-            Package::Scorm => {
-                ("zip", scorm(title, page, include_str!("../../assets/scorm.js")).await?)
-            }
+            Package::Scorm => ("zip", scorm(title, page).await?),
         })
     }
 

@@ -28,7 +28,7 @@ pub(crate) struct HelpProps {
 
 /// The URL of the licence notices. A page that is one file contains them.
 fn licenses() -> String {
-    let tag = gloo_utils::document().query_selector("meta[name=licenses]").ok().flatten();
+    let tag = gloo_utils::document().query_selector("meta[name='licenses.txt']").ok().flatten();
     match tag.and_then(|it| it.get_attribute("content")) {
         Some(text) => {
             let text = String::from(js_sys::encode_uri_component(&text));
