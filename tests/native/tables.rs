@@ -131,7 +131,8 @@ fn every_check_and_fault_is_documented_and_in_the_index() {
             rows(text, "*").iter().map(|row| row[0].trim_matches('*')).collect();
         assert_eq!(checks, BTreeSet::from(dynamo_check::NAMES));
     }
-    let documented: Vec<&str> = documented_faults(&manual).iter().map(|it| it.0).collect();
+    let documented: Vec<&str> =
+        documented_faults(&manual).iter().map(|(description, _)| *description).collect();
     let indexed: Vec<&str> = rows(&index, "F").iter().map(|row| row[1]).collect();
     assert_eq!(documented, indexed);
 }

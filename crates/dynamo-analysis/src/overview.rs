@@ -11,6 +11,7 @@ mod availability;
 pub mod chronicle;
 mod hop;
 pub mod inventory;
+mod moves;
 mod outage;
 mod reach;
 pub mod rebalance;

@@ -8,8 +8,9 @@ use dynamo_sim::trace::{EventId, Trace};
 use dynamo_sim::{TraceEvent, View};
 
 use super::acknowledged::Refuge;
-use super::chronicle::{Chronicle, Step};
+use super::chronicle::Chronicle;
 use super::inventory::{Inventory, Spoke, State};
+use super::moves::{Moves, Progress, new_owners};
 
 /// The membership change in progress, or else the last one. Its figures include the changes that it
 /// had to wait for.
@@ -54,8 +55,8 @@ impl Rebalance {
     ) -> Option<Self> {
         let known = view.newest();
         let pending = known.pending.as_ref();
-        let stamp =
-            pending.map(|it| it.stamp).or(known.history.iter().next_back().map(|it| *it.0))?;
+        let newest = known.history.iter().next_back().map(|(stamp, _)| *stamp);
+        let stamp = pending.map(|it| it.stamp).or(newest)?;
         let entry = known.history.get(&stamp).filter(|_| known.rejection(&stamp).is_none())?;
         let is_done = entry.stage == Stage::InEffect;
         let mut rings = match pending.filter(|_| !is_done) {
@@ -72,7 +73,7 @@ impl Rebalance {
             rings[0] = ring;
         }
         // A removal completes a leave that was blocked, and a change of weight is a leave and a join.
-        let earlier = known.history.iter().rev().find(|it| *it.0 < stamp);
+        let earlier = known.history.iter().rev().find(|(other, _)| **other < stamp);
         let leave = earlier.filter(|(_, it)| match (&entry.change, &it.change) {
             (Change::Remove(one), Change::Leave(other)) => one == other,
             (Change::Join(member), Change::Leave(node)) => {
@@ -82,24 +83,9 @@ impl Rebalance {
         });
         changes.extend(leave.map(|(stamp, _)| *stamp));
 
-        let mut agreed = None;
-        let mut last = None;
-        let mut replicas: Map<(NodeId, &Key), Vec<&Step>> = Map::new();
-        for (id, step) in chronicle.steps_of_all(&changes, events) {
-            // Nodes go on learning of a change long after its keys have moved.
-            if agreed.is_none() || matches!(step, Step::Copied { .. }) {
-                last = Some(id);
-            }
-            match step {
-                Step::Copied { to: node, key, .. } | Step::Dropped(node, key) => {
-                    replicas.entry((*node, key)).or_default().push(step);
-                }
-                Step::Advanced => agreed = agreed.or(Some(id)),
-                Step::Learned { .. } => {}
-            }
-        }
+        let Progress { agreed, last, mut steps } = Progress::read(chronicle, &changes, events);
         // The last of several changes counts, even if it copies nothing.
-        last = last.max(submission(stamp));
+        let last = last.max(submission(stamp));
 
         let existed = |spoke: &&Spoke| {
             let first = view.dot_events.get(&spoke.key).and_then(|it| it.first());
@@ -110,46 +96,13 @@ impl Rebalance {
         for spoke in &spokes {
             for node in new_owners(view, &rings, spoke.position) {
                 if spoke.dots.iter().any(|dot| dot.node == node && dot.state.is_replica()) {
-                    replicas.entry((node, &spoke.key)).or_default();
+                    steps.entry((node, &spoke.key)).or_default();
                 }
             }
         }
+        let Moves { moved, flows, transfers, dropped } = Moves::count(&steps, view, &rings, began);
 
         let n = rings[1].replicas(view.founding.n());
-        let is_copy = |step: &&Step| matches!(step, Step::Copied { .. });
-        let arrived =
-            replicas.iter().filter(|(_, steps)| steps.is_empty() || steps.iter().any(is_copy));
-        let mut arrived: Vec<&Key> = arrived.map(|((_, key), _)| *key).collect();
-        arrived.sort_unstable();
-        // A key that is first put after the agreement goes to both owners. The new one has no gain
-        // from it, and so the old one has no loss.
-        let has_come_by_put = |key: &Key| {
-            let last_put = view.dot_events.get(key).and_then(|puts| puts.last()).copied();
-            last_put > began
-                && arrived.binary_search(&key).is_err()
-                && !new_owners(view, &rings, rings[1].position(key)).is_empty()
-        };
-        let mut moved = Vec::new();
-        let mut flows = Map::new();
-        let mut transfers = Map::new();
-        let mut dropped = Map::new();
-        for (&(node, key), steps) in replicas.iter() {
-            match (steps.first(), steps.last()) {
-                (None, _) => moved.push((node, key.clone())),
-                // A key that is written during its transfer is copied twice, but moves once.
-                (Some(Step::Copied { from, sent, .. }), Some(Step::Copied { .. })) => {
-                    moved.push((node, key.clone()));
-                    *flows.entry((*from, node)).or_default() += 1;
-                    let last = transfers.entry((*from, node)).or_default();
-                    *last = sent.0.max(*last);
-                }
-                (Some(Step::Dropped(..)), Some(Step::Dropped(..))) if !has_come_by_put(key) => {
-                    *dropped.entry(node).or_default() += 1;
-                }
-                // A replica that has left a node and returned, or the reverse, has not moved.
-                _ => {}
-            }
-        }
         let is_rejoin = leave.is_some() && matches!(entry.change, Change::Join(_));
         let resizes = !is_rejoin && rings[0].members().len() != rings[1].members().len();
         let is_orphan = |spoke: &&&Spoke| {
@@ -184,7 +137,7 @@ impl Rebalance {
 
     /// How many of them a write or a repair has brought, so that they needed no transfer.
     pub fn moved_without_transfer(&self) -> u32 {
-        self.moved() - self.flows.iter().map(|it| *it.1).sum::<u32>()
+        self.moved() - self.flows.iter().map(|(_, count)| *count).sum::<u32>()
     }
 
     /// The last message with which one node gave another a replica.
@@ -194,12 +147,12 @@ impl Rebalance {
 
     /// Whether a node has received a key.
     pub fn has_moved(&self, node: NodeId, key: &Key) -> bool {
-        self.moved.binary_search_by(|it| (it.0, &it.1).cmp(&(node, key))).is_ok()
+        self.moved.binary_search_by(|(owner, moved)| (*owner, moved).cmp(&(node, key))).is_ok()
     }
 
     /// How many replicas a node has received, less those that it has deleted.
     pub fn gain(&self, node: NodeId) -> i64 {
-        let received = self.moved.iter().filter(|it| it.0 == node).count() as u32;
+        let received = self.moved.iter().filter(|(owner, _)| *owner == node).count() as u32;
         i64::from(received) - i64::from(self.dropped.get(&node).copied().unwrap_or_default())
     }
 }
@@ -226,18 +179,6 @@ fn ring_at_submission(trace: &Trace, view: &View, stored: EventId) -> Option<Sha
     let TraceEvent::DiskCompleted { asked, .. } = trace.get(stored)?.event else { return None };
     let Operation::Keep { history } = trace.operation(asked)? else { return None };
     Some(view.founding.with(History::clone(history)).ring.clone())
-}
-
-/// The nodes that store a position on the second ring, but not on the first.
-fn new_owners(view: &View, rings: &[Shared<Ring>; 2], position: Position) -> Vec<NodeId> {
-    let owners = |ring: &Ring| {
-        let n = ring.replicas(view.founding.n());
-        ring.preference_of(ring.partition_of(position), n).primaries().to_vec()
-    };
-    let old = owners(&rings[0]);
-    let mut new = owners(&rings[1]);
-    new.retain(|node| !old.contains(node));
-    new
 }
 
 /// Whether a node that has just left joins with another weight, and no other command came between.

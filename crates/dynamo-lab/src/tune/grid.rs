@@ -116,7 +116,7 @@ impl Tuning {
         // Unless the user requires more, a local quorum promises nothing across data centres.
         let is_excused = it.mode == Strictness::Local && !it.harms(Scenario::None, inputs).is_stale;
         let is_split = matches!(scenario, Scenario::Partition | Scenario::DataCentreLost);
-        let remote = findings.pop_if(|it| it.0 == Tone::Stale && is_excused && !is_split);
+        let remote = findings.pop_if(|(tone, _)| *tone == Tone::Stale && is_excused && !is_split);
         let is_above_target = self.tail(trial, percentile) > Some(inputs.target.as_micros());
         // Failed requests miss the target too, but are not slow.
         let is_too_slow = self.punctuality(trial) == Punctuality::Misses
@@ -145,7 +145,7 @@ impl Tuning {
             }
             None => (Tone::Holds, "OK".into()),
         };
-        let mut others: Vec<String> = findings.into_iter().skip(1).map(|it| it.1).collect();
+        let mut others: Vec<String> = findings.into_iter().skip(1).map(|(_, text)| text).collect();
         others.extend(remote.map(|(_, stale)| stale + " across DCs"));
         Some(CellOutcome {
             tone,
