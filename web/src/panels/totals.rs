@@ -3,6 +3,7 @@
 mod latency;
 mod period;
 
+use std::ops::RangeInclusive;
 use std::rc::Rc;
 
 use dynamo_check::audit::Unseen;
@@ -25,8 +26,8 @@ use crate::platform::theme;
 use crate::state::store::{Dispatch, use_dispatch};
 use crate::state::surface::Surface;
 
-/// How many of the latest responses explain the siblings.
-const LATEST: usize = 100;
+/// About how many responses of the period explain its siblings.
+const SAMPLE: usize = 500;
 
 /// The props of [`Totals`].
 #[derive(PartialEq, Properties)]
@@ -56,8 +57,9 @@ pub(crate) fn Totals(TotalsProps { report }: &TotalsProps) -> Html {
     let session = dispatch.session();
     let is_free = session.offers().spoilers && !report.is_added;
     let has_menu = Surface::of(&session).chooses_period(&session) && !report.is_added;
-    let counted_until = report.shown_timeline().total.end;
-    let siblings = is_free.then(|| why_siblings(session.pictured_run(), counted_until)).flatten();
+    let total = &report.shown_timeline().total;
+    let period = total.start..=total.end;
+    let siblings = is_free.then(|| why_siblings(session.pictured_run(), period)).flatten();
     let toggle = {
         let is_open = is_open.clone();
         Callback::from(move |_: MouseEvent| is_open.set(!*is_open))
@@ -94,14 +96,18 @@ pub(crate) fn Totals(TotalsProps { report }: &TotalsProps) -> Html {
     }
 }
 
-/// The most common reason why the latest puts before a time have created siblings, if any has.
-fn why_siblings(run: &SharedRun, until: Time) -> Option<&'static str> {
+/// The most common reason why the puts of a period have created siblings, if any has.
+fn why_siblings(run: &SharedRun, period: RangeInclusive<Time>) -> Option<&'static str> {
     let (health, run) = (run.health(), run.get());
     if run.script().setup.config.versions == Versioning::Newest {
         return None;
     }
     let (mut unread, mut overlapping, mut partitioned) = (0, 0, 0);
-    for response in health.responses(until).iter().rev().take(LATEST) {
+    let responses = health.responses(*period.end());
+    let responses = &responses[responses.partition_point(|it| it.time < *period.start())..];
+    // With a power of two, a growing period keeps its sample, and so the sentence does not flicker.
+    let stride = responses.len().div_ceil(SAMPLE).next_power_of_two();
+    for response in responses.iter().step_by(stride) {
         let TraceEvent::OperationEnded { request, .. } = run.trace().get(response.event)?.event
         else {
             continue;
@@ -261,13 +267,25 @@ mod tests {
             ),
         ] {
             let script = format!("dynamo 1\nsetup nodes=5 w=1 {setup}\nat 0s {lines}\nuntil 1s\n");
-            let why =
-                why_siblings(&SharedRun::play(script.parse().expect("a script")), Time(1_000_000));
+            let run = SharedRun::play(script.parse().expect("a script"));
+            let why = why_siblings(&run, Time(0)..=Time(1_000_000));
             assert_eq!(
                 why.map(|it| it.contains(cause.unwrap_or("?"))),
                 cause.map(|_| true),
                 "{lines}: {why:?}"
             );
         }
+    }
+
+    #[test]
+    fn the_cause_of_siblings_is_that_of_the_counted_period() {
+        let script = "dynamo 1\nsetup nodes=5 w=1\nat 0s cut n1 n2 c1 from n3 n4 n5 c2\n\
+                      at 0s c1 put k a\nat 1s c2 put k b\nat 2s heal\n\
+                      at 3s workload clients=2 rate=200 reads=1 keys=5 length=1s\nuntil 5s\n";
+        let run = SharedRun::play(script.parse().expect("a script"));
+        let end = Time(5_000_000);
+        let whole = why_siblings(&run, Time(0)..=end);
+        assert!(whole.is_some_and(|cause| cause.contains("partition")), "{whole:?}");
+        assert_eq!(why_siblings(&run, Time(2_000_000)..=end), None);
     }
 }
