@@ -6,8 +6,11 @@ use std::fmt::Display;
 use dynamo_session::document::route::Route;
 
 use crate::platform::controls::Controls;
-use crate::platform::location::{Form, hash, packaged_lesson, parameters};
+use crate::platform::location::{Form, UNGRADED, hash, packaged_lesson, parameters};
 use crate::platform::theme::Theme;
+
+/// The options that have no value.
+const FLAGS: [&str; 7] = ["embed", "autoplay", "clicker", "merge", "power", "quorums", UNGRADED];
 
 /// The options that decide what the page offers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -81,8 +84,9 @@ impl Query {
         let mut warnings = Vec::new();
         for (name, value) in parameters {
             match name.as_str() {
-                // The second is set by `retryAfterRedeploy` in `web/publish/head.mjs`.
-                "embed" | "retry" | "clicker" | "autoplay" | "merge" | "power" | "quorums" => {}
+                flag if FLAGS.contains(&flag) => {}
+                // It is set by `retryAfterRedeploy` in `web/publish/head.mjs`.
+                "retry" => {}
                 "theme" if Theme::named(value).is_some() => {}
                 "controls" if !value.is_empty() => {
                     let (controls, unknown) = Controls::parse(value);
@@ -98,8 +102,28 @@ impl Query {
 }
 
 fn no_option(option: impl Display) -> String {
+    let flags = FLAGS.join(", ");
     format!(
-        "Dynamo Playground: “{option}” is not an embed option. Valid options: embed, theme=light, \
-         theme=dark, controls=all, controls=time, controls=none."
+        "Dynamo Playground: “{option}” is not an embed option. Valid options: {flags}, \
+         theme=light|dark|system, and controls=all|time|none or a list."
     )
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn warnings(option: &str) -> Vec<String> {
+        let (_, warnings) = Query::parse(Form::Embed, &[(option.into(), String::new())]);
+        warnings
+    }
+
+    #[test]
+    fn the_warning_about_a_mistyped_option_names_those_that_work() {
+        let [warning] = &warnings("powr")[..] else { panic!("one warning") };
+        for option in ["power", "merge", "quorums", "autoplay", "ungraded"] {
+            assert!(warning.contains(option), "{warning}");
+            assert_eq!(warnings(option), [""; 0]);
+        }
+    }
 }
