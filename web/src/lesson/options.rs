@@ -4,7 +4,7 @@ use dynamo_lessons::Answer;
 use dynamo_session::course::task::{letters, right_options, selected};
 use dynamo_session::storage::homework::Note;
 
-use super::text::{Text, inlines};
+use super::text::{Text, button_text, inlines};
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::state::store::use_dispatch;
@@ -94,8 +94,12 @@ pub(crate) fn Options(props: &OptionsProps) -> Html {
             true => "Correct",
             false => "Incorrect",
         };
+        let text = match needs_submit {
+            true => inlines(&dispatch, &option.text),
+            false => button_text(&dispatch, &option.text),
+        };
         let content = html! {
-            <><span data-say={(has_feedback && !is_chosen && !chosen.is_empty()).then_some("text")} data-say-as="The answer:">{ inlines(&dispatch, &option.text) }</span>if has_feedback { <b data-say={(is_chosen && !needs_submit).then_some("result")}>{ verdict }</b> }</>
+            <><span data-say={(has_feedback && !is_chosen && !chosen.is_empty()).then_some("text")} data-say-as="The answer:">{ text }</span>if has_feedback { <b data-say={(is_chosen && !needs_submit).then_some("result")}>{ verdict }</b> }</>
         };
         let toggle = {
             let next = if is_single_choice { vec![index] } else { toggled(&ticked, index) };

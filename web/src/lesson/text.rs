@@ -81,6 +81,16 @@ pub(crate) fn inlines(dispatch: &Dispatch, text: &[Inline]) -> Html {
     text.iter().map(|it| inline(dispatch, it)).collect()
 }
 
+/// A line of text on a button. A press belongs to the button, so no term offers its definition.
+pub(crate) fn button_text(dispatch: &Dispatch, text: &[Inline]) -> Html {
+    let part = |part: &Inline| match part {
+        Inline::Strong(inner) => html! { <strong>{ button_text(dispatch, inner) }</strong> },
+        Inline::Emphasis(inner) => html! { <em>{ button_text(dispatch, inner) }</em> },
+        _ => inline(dispatch, part),
+    };
+    text.iter().map(part).collect()
+}
+
 fn inline(dispatch: &Dispatch, inline: &Inline) -> Html {
     match inline {
         Inline::Image { url, description } => {
