@@ -72,6 +72,7 @@ journey("on a phone, nothing that costs points appears under the finger", { hash
   }
   await button(page, "Need help?").tap();
   await expect(paid).toBeInViewport({ ratio: 0.99 });
+  await expect(paid).toHaveCSS("outline-style", "solid");
   await expect(points).toContainText("Worth 1 of 1");
 
   let tip;
@@ -81,6 +82,15 @@ journey("on a phone, nothing that costs points appears under the finger", { hash
     await rested(await rendered(page));
   }
   assert.ok(!overlap({ ...tip, y: 0, height: 664 }, await button(page, "Show me").boundingBox()));
+});
+
+journey("a term in the option of a prediction does not look like a button of its own", FREE, async ({ page }) => {
+  await tool(page, "Edit lesson");
+  await page.getByLabel("Lesson in Markdown").fill(HOMEWORK.replace("- [x] Yes\n- [ ] No", "- [x] Yes, without a **fallback**\n- [ ] *Only with a **fallback***"));
+  await button(page, "Apply").click();
+  await button(page, "See what happens").click();
+  await expect(page.locator(".lesson-answer strong")).toHaveText(["fallback", "fallback"]);
+  await expect(page.locator(".lesson-answer button")).toHaveCount(0);
 });
 
 journey("the ticks of a graded question survive a reload", { hash: "#lesson=a-node-joins&step=7" }, async ({ page }) => {
