@@ -129,7 +129,7 @@ fn why_siblings(run: &SharedRun, period: RangeInclusive<Time>) -> Option<&'stati
             "Keys get siblings mostly because their puts overlap in time."
         }
         _ => {
-            "Keys get siblings mostly because these clients put without reading first. A put replaces only the versions that its client has seen."
+            "Keys get siblings mostly because these clients put without having read the latest version. A put replaces only the versions that its client has seen."
         }
     })
 }
@@ -256,7 +256,7 @@ mod tests {
     #[test]
     fn the_siblings_of_traffic_are_explained_by_what_made_them() {
         for (setup, lines, cause) in [
-            ("", "workload clients=3 rate=10 reads=0 keys=1", Some("without reading first")),
+            ("", "workload clients=3 rate=10 reads=0 keys=1", Some("without having read")),
             ("", "workload clients=3 rate=30 reads=1 keys=5", None),
             ("versions=lww", "workload clients=3 rate=10 reads=0 keys=1", None),
             ("", "c1 put k a\nat 0s c2 put k b", Some("overlap")),
