@@ -9,14 +9,15 @@ use dynamo_sim::trace::EventId;
 
 use super::chronicle::{Chronicle, Step};
 
-/// For each replica, the steps that copied it to its node or dropped it there, in order.
+/// For each replica, the steps that copied it to its node or dropped it there, in order. An empty
+/// list means that a write or a repair has brought it there.
 type ReplicaSteps<'a> = Map<(NodeId, &'a Key), Vec<&'a Step>>;
 
 /// How far some changes have come.
 pub(super) struct Progress<'a> {
     /// The record from which all nodes knew the first of them.
     pub agreed: Option<EventId>,
-    /// The last record that belongs to them.
+    /// The last copy, or else the last step up to the agreement.
     pub last: Option<EventId>,
     pub steps: ReplicaSteps<'a>,
 }
@@ -49,12 +50,11 @@ impl<'a> Progress<'a> {
 pub(super) struct Moves {
     pub moved: Vec<(NodeId, Key)>,
     pub flows: Map<(NodeId, NodeId), u32>,
-    pub transfers: Map<(NodeId, NodeId), u32>,
+    pub last_transfers: Map<(NodeId, NodeId), EventId>,
     pub dropped: Map<NodeId, u32>,
 }
 
 impl Moves {
-    /// A replica with an empty list of steps has reached its new owner by a write or a repair.
     /// `began` is the submission of the first change.
     pub(super) fn count(
         replicas: &ReplicaSteps,
@@ -63,8 +63,8 @@ impl Moves {
         began: Option<EventId>,
     ) -> Moves {
         let arrived = keys_with_arrivals(replicas);
-        // A key that is first put after the agreement goes to both owners. The new one has no gain
-        // from it, and so the old one has no loss.
+        // A key that is put during the change can go to both owners. Where no new owner counts it as
+        // a gain, the old one has no loss.
         let has_come_by_put = |key: &Key| {
             let last_put = view.dot_events.get(key).and_then(|puts| puts.last()).copied();
             last_put > began
@@ -79,8 +79,8 @@ impl Moves {
                 (Some(Step::Copied { from, sent, .. }), Some(Step::Copied { .. })) => {
                     moves.moved.push((node, key.clone()));
                     *moves.flows.entry((*from, node)).or_default() += 1;
-                    let last = moves.transfers.entry((*from, node)).or_default();
-                    *last = sent.0.max(*last);
+                    let last = moves.last_transfers.entry((*from, node)).or_insert(*sent);
+                    *last = (*last).max(*sent);
                 }
                 (Some(Step::Dropped(..)), Some(Step::Dropped(..))) if !has_come_by_put(key) => {
                     *moves.dropped.entry(node).or_default() += 1;

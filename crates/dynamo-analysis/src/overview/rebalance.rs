@@ -30,17 +30,17 @@ pub struct Rebalance {
     pub is_rejoin: bool,
     /// How many replicas each sender has transferred to each receiver.
     pub flows: Map<(NodeId, NodeId), u32>,
-    /// The number of the record that sent the last of them.
-    transfers: Map<(NodeId, NodeId), u32>,
+    /// The record that sent the last of them.
+    last_transfers: Map<(NodeId, NodeId), EventId>,
     /// How many replicas there are of the keys that existed then.
     pub replicas: u32,
     /// How many of them modulo hashing would move, if the number of nodes changes.
     pub modulo: Option<u32>,
     /// How many keys have a new owner, but no copy in the cluster that it could get.
     pub orphans: u32,
-    /// The removed node that has them all, if there is one.
+    /// If there are such keys, the removed node that has them all.
     pub orphans_on: Option<NodeId>,
-    /// The replicas that have reached a new owner, in order.
+    /// The replicas that have reached a new owner, sorted by node and key.
     moved: Vec<(NodeId, Key)>,
     dropped: Map<NodeId, u32>,
 }
@@ -73,15 +73,16 @@ impl Rebalance {
             rings[0] = ring;
         }
         // A removal completes a leave that was blocked, and a change of weight is a leave and a join.
+        // So that leave counts as a part of this change.
         let earlier = known.history.iter().rev().find(|(other, _)| **other < stamp);
-        let leave = earlier.filter(|(_, it)| match (&entry.change, &it.change) {
+        let preceding_leave = earlier.filter(|(_, it)| match (&entry.change, &it.change) {
             (Change::Remove(one), Change::Leave(other)) => one == other,
             (Change::Join(member), Change::Leave(node)) => {
                 member.node == *node && is_reweighing(view, chronicle, events, member, stamp)
             }
             _ => false,
         });
-        changes.extend(leave.map(|(stamp, _)| *stamp));
+        changes.extend(preceding_leave.map(|(stamp, _)| *stamp));
 
         let Progress { agreed, last, mut steps } = Progress::read(chronicle, &changes, events);
         // The last of several changes counts, even if it copies nothing.
@@ -100,15 +101,15 @@ impl Rebalance {
                 }
             }
         }
-        let Moves { moved, flows, transfers, dropped } = Moves::count(&steps, view, &rings, began);
+        let Moves { moved, flows, last_transfers, dropped } =
+            Moves::count(&steps, view, &rings, began);
 
         let n = rings[1].replicas(view.founding.n());
-        let is_rejoin = leave.is_some() && matches!(entry.change, Change::Join(_));
+        let is_rejoin = preceding_leave.is_some() && matches!(entry.change, Change::Join(_));
         let resizes = !is_rejoin && rings[0].members().len() != rings[1].members().len();
         let is_orphan = |spoke: &&&Spoke| {
-            let owners = |ring: &Ring| ring.preference_of(ring.partition_of(spoke.position), n);
             spoke.dots.iter().all(|it| it.state == State::Missing)
-                && owners(&rings[0]).primaries() != owners(&rings[1]).primaries()
+                && !new_owners(view, &rings, spoke.position).is_empty()
         };
         let orphans = || spokes.iter().filter(is_orphan);
         let has_all = |node: &NodeId| orphans().all(|it| it.refuge == Some(Refuge::Removed(*node)));
@@ -121,7 +122,7 @@ impl Rebalance {
             is_rejoin,
             is_latest: pending.is_some() || last >= chronicle.last_command(events),
             flows,
-            transfers,
+            last_transfers,
             replicas: spokes.len() as u32 * u32::from(n),
             modulo: resizes.then(|| by_modulo([&rings[0], &rings[1]], n, &spokes)),
             moved,
@@ -142,7 +143,7 @@ impl Rebalance {
 
     /// The last message with which one node gave another a replica.
     pub fn last_transfer(&self, from: NodeId, to: NodeId) -> Option<EventId> {
-        self.transfers.get(&(from, to)).copied().map(EventId)
+        self.last_transfers.get(&(from, to)).copied()
     }
 
     /// Whether a node has received a key.
@@ -189,16 +190,19 @@ fn is_reweighing(
     member: &Member,
     join: Stamp,
 ) -> bool {
-    let mut earlier = view.newest().history.iter().rev().filter(|it| *it.0 < join);
-    let began = |stamp| Some(chronicle.steps(stamp, events).next()?.0.0 as usize);
-    let command = |events: Option<usize>| Some(chronicle.last_command(events?)?.0 as usize);
-    let leave = earlier.next().and_then(|it| began(*it.0));
+    let mut earlier = view.newest().history.iter().rev().filter(|(stamp, _)| **stamp < join);
+    let command_before = |record: EventId| chronicle.last_command(record.0 as usize);
+    let command_of = |change: Stamp| {
+        let (submission, _) = chronicle.steps(change, events).next()?;
+        command_before(submission)
+    };
+    let leave_command = earlier.next().and_then(|(leave, _)| command_of(*leave));
     let old = earlier.find_map(|(_, it)| match &it.change {
         Change::Join(old) if old.node == member.node => Some(old),
         _ => None,
     });
     old.or(view.founding.ring.member(member.node)).is_some_and(|it| it.weight != member.weight)
-        && command(command(began(join))) == command(leave)
+        && command_of(join).and_then(command_before) == leave_command
 }
 
 /// What the next join would move.
