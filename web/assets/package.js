@@ -56,6 +56,7 @@
   const moduleScript = async () => {
     const wasm = document.querySelector("meta[name=program]")?.getAttribute("data-wasm");
     const isRelease = document.querySelector("meta[name=program-size]") !== null;
+    // A page that is one file names no module, because it contains the script.
     if (!wasm) return Reflect.get(globalThis, "packedProgram").script.text;
     if (isRelease) return (await download(`${wasm}.js`)).text();
     return packedScript(await download(wasm).then(gzip).then(base64), '(stream) => stream.pipeThrough(new DecompressionStream("gzip"))');

@@ -20,6 +20,7 @@ export async function packModule() {
   await promisify(execFile)(process.execPath, [join(import.meta.dirname, "pack-module.mjs"), join(DIST, wasm)]);
 }
 
+/** Writes playground.html, the page as one file. */
 export function bundle() {
   const page = read("index.html");
   const [names, js, wasm] = page.match(/data-js="?\.\/([^" ]+)"? data-wasm="?\.\/([^" ]+)"?/);

@@ -95,7 +95,7 @@ pub(crate) fn resumed(
     if navigation_type().as_deref() == Some("back_forward") {
         backups::restore();
     } else {
-        // After a reload, the notes are this page's own.
+        // After a reload, the notes are this page's own, and their backup is discarded.
         backups::take();
     }
     let (session, is_same) = workspace.start(begun, &hash, arrival(&hash));

@@ -14,7 +14,8 @@ use serde::{Deserialize, Serialize};
 
 use super::Document;
 
-/// Names a step within its document, for as long as the page is loaded.
+/// Names a line within its document, for as long as the page is loaded. A step goes by the ID of
+/// its first line.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct StepId(u32);
 
@@ -40,8 +41,9 @@ fn run_name(tree: &BranchTree, place: Place) -> &str {
 
 /// For each new line, the index of the old line that it continues.
 ///
-/// An edit changes a line's time or its command, and leaves the other lines as they are. The one
-/// edit that delays many lines keeps their order, and so needs no pairing.
+/// An edit changes a line's time or its command, and leaves the other lines as they are. So lines
+/// pair by both, then by command, then by time. `Edit::Postpone` delays many lines but keeps their
+/// order, and so needs no pairing.
 fn predecessors(old: &[Line], new: &[Line]) -> Vec<Option<usize>> {
     let is_same =
         |(old, new): &(&Line, &Line)| old.trigger == new.trigger && old.command == new.command;

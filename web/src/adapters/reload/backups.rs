@@ -23,6 +23,7 @@ fn name_for(load: u64) -> String {
 }
 
 /// Backs up the notes of this page as one text, so that it is complete or missing.
+/// Returns whether the storage has accepted it.
 pub(super) fn make() -> Option<bool> {
     let tab = Area::tab();
     let mut backups = tab.names();
@@ -44,8 +45,8 @@ pub(super) fn take() -> Option<String> {
     Some(backup)
 }
 
-/// Puts those notes back. Without a backup, as in a discarded or a duplicated tab, no other page has
-/// come in between, and the notes stay as they are.
+/// Puts those notes back. Without a backup, as in a discarded or a duplicated tab, the notes stay as
+/// they are.
 pub(super) fn restore() -> Option<()> {
     let texts: Array = JSON::parse(&take()?).ok()?.dyn_into().ok()?;
     let tab = Area::tab();
