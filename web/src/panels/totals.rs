@@ -15,8 +15,8 @@ use dynamo_lab::health::{Interval, Timeline, chart, describe};
 use dynamo_lab::picture::time;
 use dynamo_session::shown::health::{ADDED, Report, WHY_LATEST};
 use dynamo_session::trace::shared::SharedRun;
+use dynamo_sim::Time;
 use dynamo_sim::trace::EventId;
-use dynamo_sim::{Time, TraceEvent};
 
 use crate::adapters::files;
 use crate::kit::prelude::*;
@@ -108,11 +108,7 @@ fn why_siblings(run: &SharedRun, period: RangeInclusive<Time>) -> Option<&'stati
     // With a power of two, a growing period keeps its sample, and so the sentence does not flicker.
     let stride = responses.len().div_ceil(SAMPLE).next_power_of_two();
     for response in responses.iter().step_by(stride) {
-        let TraceEvent::OperationEnded { request, .. } = run.trace().get(response.event)?.event
-        else {
-            continue;
-        };
-        for version in health.audit().concurrent(request) {
+        for version in health.audit().concurrent(response.request) {
             match version.reason {
                 Unseen::Partitioned => partitioned += 1,
                 Unseen::Overlapping => overlapping += 1,

@@ -3,7 +3,7 @@
 mod bands;
 
 use dynamo_core::collections::{Map, Set};
-use dynamo_core::{ClientId, Duration, NodeId, RequestId, Sibling, Store};
+use dynamo_core::{Duration, NodeId, RequestId, Sibling, Store};
 use dynamo_sim::trace::{EventId, Record, Trace};
 use dynamo_sim::view::requests::{Completed, Requests};
 use dynamo_sim::{Moment, Setup, Time, TraceEvent};
@@ -38,8 +38,8 @@ pub struct Response {
     pub time: Time,
     /// The record of that.
     pub event: EventId,
-    /// The client.
-    pub client: ClientId,
+    /// The request.
+    pub request: RequestId,
     /// Whether it is a read. A delete is a put.
     pub is_get: bool,
     /// How long it had waited.
@@ -181,11 +181,10 @@ impl Health {
             Some(_) => ClientOutcome::Ok,
         };
         let could_be_stale = is_written && is_get && outcome != ClientOutcome::Failed;
-        let client = request.client;
         self.responses.push(Response {
             time,
             event,
-            client,
+            request,
             is_get,
             latency,
             outcome,
