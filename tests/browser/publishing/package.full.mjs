@@ -84,7 +84,8 @@ test("the package installs from a repository", LIMIT, async () => {
 test("the package holds the page once, and no packages for learning platforms", () => {
   const names = readdirSync(join(folder, "node_modules", "dynamo-playground", "dist"));
   assert.ok(names.includes("index.html") && names.includes("playground.html") && names.includes("embed.js"));
-  assert.deepEqual(names.filter((name) => /^\d|scorm/.test(name)), []);
+  assert.deepEqual(names.filter((name) => /^\d|^scorm$/.test(name)), []);
+  assert.ok(names.includes("scorm.js"), "Share needs the adapter to make a package.");
 });
 
 test("embed.js and slides.js can be imported, and the types hold", LIMIT, async () => {
