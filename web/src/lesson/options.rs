@@ -56,19 +56,25 @@ fn toggled(ticked: &[usize], option: usize) -> Vec<usize> {
     ticked
 }
 
+/// How to answer, and what the answer is worth. It is empty if there is nothing to say.
+fn rule(props: &OptionsProps, is_multiple: bool, has_verdict: bool) -> &'static str {
+    match (props.is_graded, is_multiple) {
+        (_, true) if !props.has_points => "Select all that apply.",
+        (_, false) if !props.has_points => "",
+        (false, false) if has_verdict => "",
+        (true, false) => "Worth 1 point. You can submit once.",
+        (true, true) => {
+            "Select all that apply. Worth 1 point if all are right. You can submit once."
+        }
+        (false, true) => "Select all that apply. Predictions are not graded.",
+        (false, false) => "Predictions are not graded.",
+    }
+}
+
 /// One click answers a prediction with one right option. Otherwise, all right options are needed.
 #[component]
 pub(crate) fn Options(props: &OptionsProps) -> Html {
-    let OptionsProps {
-        options,
-        submitted,
-        is_judged,
-        is_graded,
-        has_points,
-        prompt,
-        on_submit,
-        ..
-    } = props;
+    let OptionsProps { options, submitted, is_judged, is_graded, prompt, on_submit, .. } = props;
     let is_single_choice = props.is_single_choice;
     let dispatch = use_dispatch();
     let (ticked, on_tick) = use_ticks(props.task, options.len());
@@ -118,17 +124,7 @@ pub(crate) fn Options(props: &OptionsProps) -> Html {
             </li>
         }
     };
-    let rule = match (is_graded, is_multiple) {
-        (_, true) if !has_points => "Select all that apply.",
-        (_, false) if !has_points => "",
-        (false, false) if has_verdict => "",
-        (true, false) => "Worth 1 point. You can submit once.",
-        (true, true) => {
-            "Select all that apply. Worth 1 point if all are right. You can submit once."
-        }
-        (false, true) => "Select all that apply. Predictions are not graded.",
-        (false, false) => "Predictions are not graded.",
-    };
+    let rule = rule(props, is_multiple, has_verdict);
     let overall_verdict = match submitted {
         _ if !has_verdict => "",
         Some(chosen) if *chosen == right => "Correct.",
