@@ -1,6 +1,7 @@
 //! Links, files and names of released versions, as the page opens them.
 #![cfg(not(target_arch = "wasm32"))]
 
+use dynamo_lab::health::period::Period;
 use dynamo_lessons::{Lesson, Tab};
 use dynamo_merge::Draft;
 use dynamo_session::address::options::with_options;
@@ -299,6 +300,22 @@ fn links_keep_their_mode_view_and_comparison() {
     );
 }
 
+#[test]
+fn links_keep_their_packed_comparison_and_their_period() {
+    let links = sample("39655e11/links.txt");
+    let [compared, alone] =
+        links.rows().map(|(_, fragment)| follow(&format!("#{fragment}"))).collect_array().unwrap();
+    let variant = compared.document.variant().expect("a comparison");
+    assert_eq!(variant.name(), "R = 5, W = 5, strict quorum");
+    assert_eq!(compared.selection.period, Some(Period::Fault(0)));
+    assert!(alone.document.variant().is_none());
+    assert_eq!(alone.selection.period, Some(Period::WholeRun));
+    for page in [compared, alone] {
+        assert_eq!(page.selection.view, Some(Tab::Traffic));
+        assert_eq!(said(&page), None);
+    }
+}
+
 /// Their scripts hold the questions in comments, and their lessons use `goal result` and `until TIME`.
 #[test]
 fn lessons_keep_their_questions_and_solutions() {
@@ -331,11 +348,13 @@ fn lessons_keep_their_questions_and_solutions() {
 #[test]
 fn a_merge_draft_gives_the_value_that_its_release_put() {
     let mut compared = 0;
-    for stored in samples("browser/merge.json") {
+    for stored in samples("browser/*merge.json") {
         let tab: serde_json::Value = stored.parse();
         let Some(merged) = tab["merged"].as_str() else { continue };
         let entry = |name: &str| tab["session"][name].as_str()?.split_once('\n');
-        let (_, saved) = entry("dynamo.shown").expect("a fragment and a file");
+        let (_, saved) = entry("dynamo.on-screen")
+            .or_else(|| entry("dynamo.shown"))
+            .expect("a fragment and a file");
         let (read, draft) = entry("dynamo.merge").expect("a request and a draft");
         let (view, draft) = (view(&file(saved)), Draft::parse(draft).expect("a draft"));
         let mut reads = view.clients.values().flat_map(|client| client.answers.values());

@@ -43,7 +43,7 @@ export async function reloadInto(page, { local, session }) {
 }
 
 // The saved file in a tab's session storage, where it follows the fragment.
-export const fileOfTab = (session) => (session["dynamo.shown"] ?? session["dynamo.run"]).replace(/^.*\n/, "");
+export const fileOfTab = (session) => (session["dynamo.on-screen"] ?? session["dynamo.shown"] ?? session["dynamo.run"]).replace(/^.*\n/, "");
 
 // Every field of a value with its type, such as `.open[]: string`.
 export function fields(value, path = "") {
@@ -77,6 +77,14 @@ export async function hasCaptions(page) {
     await seek(page, micros);
     await expect(page.locator(".caption")).toHaveText(captions[index]);
   }
+}
+
+// The run with three data centres exists as a link and as a stored tab.
+export async function comparesOutage(page) {
+  const totals = page.getByRole("region", { name: "Totals" });
+  await expect(totals.getByRole("combobox", { name: "Period" })).toHaveValue("fault-1");
+  await expect(totals.getByRole("columnheader", { name: "R = 5, W = 5, strict quorum" })).toBeVisible();
+  await expect(totals.getByRole("row", { name: /^Failed requests/ }).getByRole("cell")).toHaveText(["none", /1 of 90/]);
 }
 
 export async function continuesChapter(page, nextCommand) {

@@ -5,8 +5,8 @@ import { eventually, expect } from "../helpers/expect.mjs";
 import { hostJourney, journey } from "../helpers/journey.mjs";
 import { button, card, go, moment, text } from "../helpers/page.mjs";
 import {
-  CAPTIONED, commands, continuesChapter, distinctLines, eachSample, exists, hasCaptions, hasFile, hasMode, hasNoError, hasView,
-  json, lines, namedLines, sample, samples,
+  CAPTIONED, commands, comparesOutage, continuesChapter, distinctLines, eachSample, exists, hasCaptions, hasFile, hasMode, hasNoError,
+  hasView, json, lines, namedLines, sample, samples,
 } from "../helpers/released.mjs";
 import { opened, openTab } from "../helpers/support.mjs";
 import { FREE, rendered } from "../helpers/views.mjs";
@@ -53,6 +53,14 @@ const LINKS = {
     await button(page, "Back to your run").click();
     await expect(card(page).locator("[aria-current=step]")).toContainText("forwarded to n2");
     assert.deepEqual(commands(await text(page)), commands(sample("b9b7628e/runs/replay-and-why.txt")));
+  },
+  "39655e11/compared-outage": async (page) => {
+    await comparesOutage(page);
+    await hasScript("39655e11/runs/compared-outage.txt")(page);
+  },
+  "39655e11/whole-run": async (page) => {
+    await expect(page.getByRole("combobox", { name: "Period" })).toHaveValue("all");
+    await hasScript("39655e11/runs/whole-run.txt")(page);
   },
 };
 

@@ -125,6 +125,25 @@ for (const { path, release } of samples("browser/moves.json")) {
   });
 }
 
+for (const { path, release } of samples("browser/two-students.json")) {
+  // Both have solved the exercise. Only the first has used its tip, and has answered the question correctly.
+  withStorage(`two students' attempts of ${release} keep their names, answers and moves`, json(path).local, async ({ page, visit }) => {
+    for (const [attempt, work] of [
+      [1, /^Name: Ada Lovelace\n.*Score: 88%.*Solved after 1 tip.*Answer: \(b\) R = 2\n/s],
+      [2, /^Name: Grace Hopper\n.*Score: 50%.*Solved, with.*Answer: \(c\) R = 3\n/s],
+    ]) {
+      // A tab remembers whose attempt it has.
+      await page.goto(new URL("licenses.txt", page.url()).href);
+      await page.evaluate(() => sessionStorage.clear());
+      await visit(json(path).hash.replace("&step=1", "&step=8"));
+      await button(page, `Continue: Attempt ${attempt}`).click();
+      await button(page, "Hand in").click();
+      await expect(handInText(page)).toHaveValue(work);
+      await expect(handInText(page)).toHaveValue(MOVES);
+    }
+  });
+}
+
 for (const { path, release } of samples("browser/embedded-lesson.json")) {
   // The student has solved the exercise, has answered the question wrongly, and has typed their name.
   hostJourney(`an embedded lesson of ${release} keeps its page, answers, moves and name`, async (visit) => {

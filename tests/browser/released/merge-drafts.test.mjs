@@ -41,9 +41,9 @@ const DRAFTS = {
   },
 };
 
-for (const { path, release } of samples("browser/merge.json")) {
+for (const { path, release } of [...samples("browser/merge.json"), ...samples("browser/*-merge.json")]) {
   const tab = json(path);
-  journey(`a merge draft of ${release} keeps its choices and its typed text`, { hash: tab.hash }, async ({ page }) => {
+  journey(`the merge draft in ${path} keeps its choices and its typed text`, { hash: tab.hash }, async ({ page }) => {
     await reloadInto(page, tab);
     assert.deepEqual(commands(await text(page)), commands(fileOfTab(tab.session)));
     const row = (name) => page.locator(".merge").getByRole("group", { name, exact: true });

@@ -35,10 +35,11 @@ function resume(visit, { fragment = `#lesson=${LESSON}`, ...stored }, check) {
 
 const turnTo = (frame, step) => frame.parentFrame().evaluate((step) => frames[0].postMessage({ subject: "dynamo.set", step }, "*"), step);
 
-// The state that the package writes once it is at this step.
-async function stateAt(page, step) {
+// The state that the package writes once it is at this step. It has `tasks` only if the released state had them.
+async function stateAt(page, step, released) {
   await page.waitForFunction((step) => JSON.parse(window.written["cmi.suspend_data"] ?? "{}").step === step, step);
-  return withoutTasks(await page.evaluate(() => window.written["cmi.suspend_data"]));
+  const state = JSON.parse(await page.evaluate(() => window.written["cmi.suspend_data"]));
+  return released.tasks ? state : withoutTasks(state);
 }
 
 hostJourney("SCORM attempts keep their grade, their answers and their problems", (visit) => eachSample("browser/scorm.json", async (path) => {
@@ -50,10 +51,10 @@ hostJourney("SCORM attempts keep their grade, their answers and their problems",
       const state = JSON.parse(stored);
       if (state.best === undefined) {
         // The package adds the best score at once.
-        assert.deepEqual(await stateAt(page, state.step), { ...state, best: grade["cmi.core.score.raw"] / 100 });
+        assert.deepEqual(await stateAt(page, state.step, state), { ...state, best: grade["cmi.core.score.raw"] / 100 });
       } else {
         await turnTo(frame, 1);
-        assert.deepEqual(await stateAt(page, 1), { ...state, step: 1 });
+        assert.deepEqual(await stateAt(page, 1, state), { ...state, step: 1 });
       }
       const now = await page.evaluate(() => ({ ...window.stored, ...window.written }));
       for (const name of Object.keys(grade).filter((name) => /^cmi\.(?!.*_time$)/.test(name))) assert.equal(now[name], grade[name], name);

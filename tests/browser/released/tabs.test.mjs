@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { expect } from "../helpers/expect.mjs";
 import { journey } from "../helpers/journey.mjs";
 import { branches, button, text, tool } from "../helpers/page.mjs";
-import { CAPTIONED, continuesChapter, fileOfTab, hasFile, hasMode, json, reloadInto, sample, samples } from "../helpers/released.mjs";
+import { CAPTIONED, comparesOutage, continuesChapter, fileOfTab, hasFile, hasMode, hasView, json, reloadInto, sample, samples } from "../helpers/released.mjs";
 import { field, row } from "../helpers/step-list.mjs";
 import { shareField } from "../helpers/widgets.mjs";
 import { documents, yourWork } from "../helpers/work.mjs";
@@ -62,17 +62,37 @@ const TABS = {
     await expect(page.locator("#put-key")).toHaveValue("session");
     await expect(page.locator("#put-value")).toHaveValue("half typed");
   },
-  // The second and the fourth step have the same command.
   "b9b7628e/browser/unapplied-edit.json": async (page) => {
-    await expect(row(page, 4)).toContainText("Edit not applied");
-    await expect(row(page, 2)).not.toContainText("Edit not applied");
-    await row(page, 4).click();
-    await expect(field(page, "Commands")).toHaveValue("crash n9");
+    await hasUnappliedEdit(page);
     await button(page.getByRole("banner"), "Share").click();
     await expect(shareField(page, "Embed code")).toHaveValue(/controls=add-node#.*mode=gossip/);
     await page.keyboard.press("Escape");
   },
+  "39655e11/browser/unapplied-edit.json": hasUnappliedEdit,
+  "39655e11/browser/comparison.json": comparesOutage,
+  "39655e11/browser/chapter.json": (page) => continuesChapter(page, /put basket .* w=3 mode=strict/),
+  "39655e11/browser/lesson.json": async (page) => {
+    await expect(field(page, "Title")).toHaveValue("Week 9: losing a data centre");
+    await expect(field(page, "Question")).toHaveValue(/^All of dc3 goes down/);
+    await hasView(page, "traffic");
+  },
+  // The student has solved the first problem, and has begun the second.
+  "39655e11/browser/practice.json": async (page) => {
+    await expect(page.locator(".problem-statement")).toContainText("[n1:1, n2:2, n3:1, n4:1]");
+    await expect(page.getByLabel("they are concurrent")).toBeChecked();
+    await expect(page.getByRole("textbox")).toHaveValue("n1:2, n");
+    await button(page, "Back").click();
+    await page.getByText("You earned 1 of 1 point.").waitFor();
+  },
 };
+
+// The second and the fourth step have the same command.
+async function hasUnappliedEdit(page) {
+  await expect(row(page, 4)).toContainText("Edit not applied");
+  await expect(row(page, 2)).not.toContainText("Edit not applied");
+  await row(page, 4).click();
+  await expect(field(page, "Commands")).toHaveValue("crash n9");
+}
 
 async function hasReminders(page, count) {
   await field(page, "Title").waitFor();
@@ -84,7 +104,7 @@ async function hasReminders(page, count) {
 }
 
 async function opensDocuments(page, local) {
-  for (const [, entry] of Object.entries(local).filter(([name]) => name.startsWith("dynamo.document."))) {
+  for (const [, entry] of Object.entries(local).filter(([name]) => /^dynamo\.(document|work)\./.test(name))) {
     const title = entry.split("\t")[5];
     await yourWork(page);
     await button(documents(page).filter({ hasText: title }), "Open").click();
@@ -101,7 +121,7 @@ function tabOf(path) {
 for (const { path } of samples("browser/*.json")) {
   const tab = tabOf(path);
   // Merge drafts have their own test.
-  if (!tab.session || path.endsWith("/merge.json")) continue;
+  if (!tab.session || path.endsWith("merge.json")) continue;
   journey(`${path} keeps its run, typed text and documents`, { hash: tab.hash }, async ({ page }) => {
     await reloadInto(page, tab);
     await hasFile(page, fileOfTab(tab.session));

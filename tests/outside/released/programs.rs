@@ -9,6 +9,8 @@ mod doc_examples;
 mod hinted_handoff;
 #[path = "../../released/b9b7628e/rust/names.rs"]
 mod names;
+#[path = "../../released/39655e11/rust/names.rs"]
+mod public_api;
 
 /// What a program prints. It must succeed.
 fn run(program: &mut Command) -> String {

@@ -16,7 +16,9 @@ fn markdown(run: &SharedRun) -> String {
 #[test]
 fn lessons_reopen_as_steps_and_are_shared_as_the_same_text() {
     let mut kinds = BTreeSet::new();
-    let is_lesson = |name: &str| name.starts_with("every-") || name.starts_with("mode-");
+    let is_lesson = |name: &str| {
+        name.starts_with("every-") || name.starts_with("mode-") || name == "three-data-centres"
+    };
     for script in samples("saved/*.txt").filter(|sample| is_lesson(sample.name())) {
         let (name, saved) = (script.name(), SharedRun::play(script.parse::<Saved>().script()));
         let text = script.related(&format!("lessons/{name}.md")).text.clone();
