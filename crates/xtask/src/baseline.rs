@@ -8,10 +8,10 @@ use crate::shell::{self, capture, command, root};
 use crate::tools::{self, Tool};
 
 /// The commit that the page budgets refer to.
-pub const BASELINE: &str = "b9b7628e";
+pub const BASELINE: &str = "39655e11";
 const RELEASE_0_2_0: &str = "44066c9";
 /// The versions that were published without a tag, each with its last commit.
-pub const UNTAGGED: [(&str, &str); 7] = [
+pub const UNTAGGED: [(&str, &str); 8] = [
     ("0.2.0", RELEASE_0_2_0),
     ("0.2.1", "55bf979"),
     ("0.2.2", "a14a735"),
@@ -19,6 +19,7 @@ pub const UNTAGGED: [(&str, &str); 7] = [
     ("0.2.4", "83d39627"),
     ("0.2.5", "62102dd7"),
     ("0.2.6", "b9b7628e"),
+    ("0.3.0", "39655e11"),
 ];
 
 /// False in an unpacked source archive, even inside another repository.

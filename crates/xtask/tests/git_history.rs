@@ -38,6 +38,7 @@ fn without_the_history_the_site_says_what_it_skips() {
         assert!(output.contains("Skipping /0.2.1/"), "{output}");
         assert!(output.contains("Skipping /0.2.2/"), "{output}");
         assert!(output.contains("Skipping /0.2.6/"), "{output}");
+        assert!(output.contains("Skipping /0.3.0/"), "{output}");
         assert!(output.contains("site.mjs with 3 arguments"), "{output}");
     }
 }
@@ -49,9 +50,9 @@ fn the_site_takes_a_version_from_its_commit_unless_it_has_a_release() {
     // Tags stand in for the commits, and empty folders for their builds.
     shell(
         &machine,
-        "for id in 44066c9 55bf979 a14a735 73df82c 83d39627 62102dd7 b9b7628e; do git tag $id; mkdir -p target/baseline-$id/dist; done",
+        "for id in 44066c9 55bf979 a14a735 73df82c 83d39627 62102dd7 b9b7628e 39655e11; do git tag $id; mkdir -p target/baseline-$id/dist; done",
     );
-    for released in ["0.3.0", "0.2.1", "0.2.2", "0.2.3", "0.2.4", "0.2.5", "0.2.6"] {
+    for released in ["0.4.0", "0.2.1", "0.2.2", "0.2.3", "0.2.4", "0.2.5", "0.2.6", "0.3.0"] {
         let node = format!("#!/bin/sh\n[ \"$2\" = --released ] && echo {released} || echo \"$@\"");
         fs::write(machine.0.join("bin/node"), node).expect("a script");
         let (success, output) = machine.run("site");
@@ -63,6 +64,7 @@ fn the_site_takes_a_version_from_its_commit_unless_it_has_a_release() {
             ("0.2.4", "83d39627"),
             ("0.2.5", "62102dd7"),
             ("0.2.6", "b9b7628e"),
+            ("0.3.0", "39655e11"),
         ] {
             let is_rebuilt = output.contains(&format!("baseline-{commit}/dist/{version}"));
             assert_eq!(is_rebuilt, version != released, "{output}");
