@@ -10,7 +10,6 @@ import { executable } from "./chrome.mjs";
 import { draw } from "./drawings.mjs";
 import { rehash } from "./hash-names.mjs";
 import { HEAD_SCRIPT } from "./head.mjs";
-import { numberImports } from "./imports.mjs";
 import { buildManual } from "./manual.mjs";
 import { minifyScripts } from "./minify.mjs";
 import { writePreview } from "./preview.mjs";
@@ -42,9 +41,7 @@ function joinFiles(pattern, file, tag) {
   writeFileSync(index, page.replace(pattern, "").replace("</head>", `${tag(name)}</head>`));
 }
 
-const [bindings] = readdirSync(DIST).filter((name) => /^playground-[0-9a-f]+\.js$/.test(name));
 for (const name of readdirSync(DIST).filter((name) => name.endsWith(".wasm"))) {
-  numberImports(join(DIST, name), join(DIST, bindings));
   reorderFunctions(join(DIST, name));
   // For the progress bar in start.js. It also tells package.js that this is a release build.
   insert("</title>", `$&<meta name="program-size" content="${statSync(join(DIST, name)).size}" />`);

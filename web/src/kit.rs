@@ -7,7 +7,6 @@ pub(crate) mod hooks;
 pub(crate) mod icons;
 pub(crate) mod pager;
 pub(crate) mod pane;
-pub(crate) mod prelude;
 pub(crate) mod scheduler;
 pub(crate) mod shapes;
 pub(crate) mod slices;

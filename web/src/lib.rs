@@ -13,8 +13,6 @@
 //!
 //! # Rules for components
 //!
-//! - **Hooks** come from `kit::prelude`. Unlike Yew's, they are not compiled again for each type,
-//!   which keeps the download small.
 //! - **Speech and focus.** Components only mark elements with `data-say`, `data-next` and
 //!   `data-focus`, for `web/assets/speech.js` and `focus.js`.
 //! - **Presses.** `web/assets/presses.js` drops the second click of a double click if the control

@@ -29,12 +29,12 @@ mod tools;
 use std::rc::Rc;
 
 use dynamo_session::session::{Action, Clock, Playback};
+use yew::prelude::*;
 
 use crate::adapters::clock::{use_playback, use_repeated};
 use crate::adapters::{address, api, history, reload, trap, upkeep};
 use crate::kit::fields::submit_on_click;
 use crate::kit::hooks::{find, focus_first, use_intersection, use_window_event};
-use crate::kit::prelude::*;
 use crate::lesson::earlier_work::{EarlierWork, use_question};
 use crate::platform::location::Form;
 use crate::state::shown::use_shown;

@@ -32,9 +32,9 @@ pub(crate) use gestures::merge_button;
 use hand::{hand_bar, use_hand};
 use layers::Layers;
 use magnifier::use_magnifier;
+use yew::prelude::*;
 
 use crate::kit::hooks::use_size_beside;
-use crate::kit::prelude::*;
 use crate::kit::shapes::element;
 use crate::state::store::use_dispatch;
 

@@ -1,7 +1,7 @@
 //! What a version of a key is called: A for the first put that a disk stored, then
 //! B, C, ...
 
-use dynamo_core::collections::{Map, Set, map};
+use dynamo_core::collections::{Map, Set};
 
 use dynamo_core::message::GetOutcome;
 use dynamo_core::{Key, Message, RequestId, Versions};
@@ -57,9 +57,8 @@ impl Letters {
 
     /// The letters of a key with these puts, in the order in which they were stored.
     pub fn among(key: Option<&Key>, minted: &[RequestId]) -> Self {
-        let mut index: Vec<_> = minted.iter().enumerate().map(|(i, put)| (*put, i)).collect();
-        index.sort_unstable();
-        Letters { key: key.cloned(), puts: minted.to_vec(), index: map(index) }
+        let index = minted.iter().enumerate().map(|(i, put)| (*put, i)).collect();
+        Letters { key: key.cloned(), puts: minted.to_vec(), index }
     }
 
     /// The number of the version that a put wrote.

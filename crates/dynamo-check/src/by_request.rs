@@ -38,8 +38,3 @@ impl<V> ByRequest<V> {
         self.0.entry(by_age(request)).or_insert_with(new)
     }
 }
-
-/// Unlike `Map::extend`, it adds no sort to the Wasm module.
-pub(crate) fn insert_all<K: Ord, V>(map: &mut Map<K, V>, pairs: impl IntoIterator<Item = (K, V)>) {
-    pairs.into_iter().for_each(|(key, value)| drop(map.insert(key, value)));
-}

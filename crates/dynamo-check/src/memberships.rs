@@ -6,8 +6,6 @@ use dynamo_core::{History, Key, NodeId, Operation, Outcome, Shared};
 use dynamo_sim::trace::{DiskFault, EventId, Record};
 use dynamo_sim::{Setup, Time, TraceEvent};
 
-use crate::by_request::insert_all;
-
 /// The memberships of all nodes.
 #[derive(Clone, Debug)]
 pub struct Memberships {
@@ -69,7 +67,7 @@ impl Memberships {
                     let changes = lost.history.iter().map(|(_, it)| it);
                     let agreed = changes.filter(|it| !matches!(it.stage, Stage::Announced(_)));
                     let joiners = agreed.filter_map(|it| Some((it.change.joiner()?, id)));
-                    insert_all(&mut self.forgotten, joiners);
+                    self.forgotten.extend(joiners);
                 }
                 let newest = self.kept.values().chain([&self.founding]).max_by_key(|it| rank(it));
                 let is_lost = self.kept.values().all(|it| it.history != self.newest.history);

@@ -1,8 +1,7 @@
 //! Small ordered maps and sets: sorted vectors.
 //!
 //! Nearly all maps here hold a handful of entries. A sorted vector is then as fast as a search
-//! tree, and it adds far less code to the page for each type. Large collections, such as a disk,
-//! use a search tree.
+//! tree, and is cloned with one allocation. Large collections, such as a disk, use a search tree.
 
 use alloc::vec::Vec;
 
@@ -10,16 +9,6 @@ use serde::{Deserialize, Deserializer, Serialize};
 
 /// An ordered map.
 pub type Map<K, V> = litemap::LiteMap<K, V>;
-
-/// A map of these pairs. It inserts them one by one, since a sort adds kilobytes of code for each
-/// type.
-pub fn map<K: Ord, V>(pairs: impl IntoIterator<Item = (K, V)>) -> Map<K, V> {
-    let mut map = Map::new();
-    for (key, value) in pairs {
-        map.insert(key, value);
-    }
-    map
-}
 
 /// Reads a map from untrusted bytes. It reserves no memory for an announced length. Only for
 /// formats in which a map looks like a list of pairs.
@@ -29,7 +18,7 @@ where
     K: Ord + Deserialize<'de>,
     V: Deserialize<'de>,
 {
-    Ok(map(Vec::deserialize(reader)?))
+    Ok(Vec::<(K, V)>::deserialize(reader)?.into_iter().collect())
 }
 
 /// An ordered set.

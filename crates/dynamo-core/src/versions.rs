@@ -27,7 +27,7 @@ use dotted::Dotted;
 use newest::Newest;
 
 use crate::clock::{Actor, CausalContext, Dot, VectorClock};
-use crate::collections::map;
+use crate::collections::Map;
 use crate::id::{RequestId, Value};
 use crate::shared::Shared;
 use crate::time::LocalTime;
@@ -134,7 +134,7 @@ impl Versions {
         mut context: CausalContext,
         siblings: impl IntoIterator<Item = (Dot, Sibling)>,
     ) -> Self {
-        let siblings = map(siblings);
+        let siblings = Map::from_iter(siblings);
         siblings.keys().for_each(|dot| context.insert(*dot));
         Versions::Dotted(Shared::new(Dotted { context, siblings }))
     }

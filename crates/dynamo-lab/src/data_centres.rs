@@ -2,7 +2,6 @@
 //! those of "Choose N, R and W", so that the figures of both can be compared.
 
 use dynamo_analysis::timeouts::Timeouts;
-use dynamo_core::collections::map;
 use dynamo_core::quorum::Quorum;
 use dynamo_core::{ClientId, Duration, NodeId, Strictness, Zone};
 use dynamo_sim::Setup;
@@ -46,8 +45,9 @@ impl DataCentres {
         setup.config.replicas = setup.quorum.n();
         setup.strictness = Strictness::Local;
         // Neighbours on the ring share a data centre, so that the picture shows each as one area.
-        setup.zones = map((1..=setup.nodes).map(|node| (NodeId(node), zone(node.div_ceil(size)))));
-        setup.client_zones = map((1..=count).map(|number| (ClientId(number), zone(number))));
+        setup.zones =
+            (1..=setup.nodes).map(|node| (NodeId(node), zone(node.div_ceil(size)))).collect();
+        setup.client_zones = (1..=count).map(|number| (ClientId(number), zone(number))).collect();
         setup.zone_delay = DEFAULT_DELAY;
         let [disk, _] = quantiles(setup.disk_write);
         let timeouts = Timeouts::for_network(quantiles(setup.latency), DEFAULT_DELAY, disk);

@@ -22,7 +22,7 @@ mod seats;
 pub(crate) mod way;
 
 use dynamo_analysis::overview::Mode;
-use dynamo_core::collections::{Map, map};
+use dynamo_core::collections::Map;
 use std::f64::consts::TAU;
 
 use dynamo_core::ring::Position;
@@ -221,7 +221,7 @@ impl Layout {
         let port = |client: &ClientId| Some((*client, plan.port((*client).into())?.at));
         let narrowest = plan.clients.values().map(|it| it.area.width).fold(widest, f64::min);
         Layout {
-            clients: map(plan.clients.keys().filter_map(port)),
+            clients: plan.clients.keys().filter_map(port).collect(),
             orbit: plan.orbit,
             radius: plan.detail.reach(),
             scale: plan.detail.size().0 / widest,

@@ -1,7 +1,7 @@
 //! What commands have made of the links: which are cut or clogged, and which have a latency or a
 //! loss of their own.
 
-use dynamo_core::collections::{Map, Set, map};
+use dynamo_core::collections::{Map, Set};
 use dynamo_core::{ClientId, Duration, Endpoint};
 use serde::{Deserialize, Serialize};
 
@@ -28,7 +28,7 @@ impl Links {
     /// The links before the first command.
     pub(crate) fn of(setup: &Setup) -> Self {
         let client_zones =
-            map(setup.client_zones.iter().map(|(it, zone)| (*it, zone.as_str().into())));
+            setup.client_zones.iter().map(|(it, zone)| (*it, zone.as_str().into())).collect();
         Links { client_zones, zone_delay: setup.zone_delay, ..Links::default() }
     }
 

@@ -94,11 +94,6 @@ impl Trace {
     /// Passes the records from one index to before another to a function. Unlike
     /// [`Trace::iter_from`], it leaves none of them unpacked.
     pub fn show(&self, from: usize, to: usize, mut take: impl FnMut(EventId, &Record)) {
-        self.show_dyn(from, to, &mut take);
-    }
-
-    /// Not generic, so that the page has one copy for all callers.
-    fn show_dyn(&self, from: usize, to: usize, take: &mut dyn FnMut(EventId, &Record)) {
         let mut next = from;
         while next < to.min(self.len()) {
             let (segment, first) = (next / SEGMENT, next / SEGMENT * SEGMENT);

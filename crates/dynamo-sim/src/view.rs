@@ -7,7 +7,7 @@ mod tree_diff;
 mod trees;
 
 use dynamo_core::clock::Dot;
-use dynamo_core::collections::{self, Map, Set};
+use dynamo_core::collections::{Map, Set};
 use dynamo_core::membership::Membership;
 use dynamo_core::message::MessageName;
 use dynamo_core::quorum::Quorum;
@@ -202,7 +202,7 @@ impl View {
     pub fn new(setup: &Setup, ring: Shared<Ring>) -> Self {
         let founding = Shared::new(Membership::founding(ring.clone(), setup.config.replicas));
         let nodes = ring.members().iter().map(|member| (member.node, Shared::default()));
-        let nodes = collections::map(nodes);
+        let nodes = nodes.collect();
         View {
             moment: Moment::default(),
             ring,

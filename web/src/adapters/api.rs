@@ -15,10 +15,10 @@ use js_sys::{Array, BigInt, Error, Map, Number, Object, Reflect};
 use serde::Serialize;
 use serde_wasm_bindgen::Serializer;
 use wasm_bindgen::prelude::*;
+use yew::prelude::*;
 
 use crate::adapters::pictures::Diagrams;
 use crate::adapters::{animation, pictures};
-use crate::kit::prelude::*;
 use crate::platform::frame::object;
 use crate::state::store::Dispatch;
 

@@ -7,9 +7,9 @@ use dynamo_session::document::player::STILL_FRAME;
 use dynamo_session::session::{Action, Clock};
 use gloo_render::{AnimationFrame, request_animation_frame};
 use gloo_timers::callback::Interval;
+use yew::prelude::*;
 
 use crate::kit::hooks::{REDUCED_MOTION, use_media};
-use crate::kit::prelude::*;
 use crate::state::store::Dispatch;
 
 /// Runs playback while `playing` is set: in frames, or in still pictures if the person prefers

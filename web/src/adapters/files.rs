@@ -11,9 +11,9 @@ use dynamo_session::trace::shared::without_waiting;
 use gloo_timers::callback::Timeout;
 use wasm_bindgen::prelude::*;
 use web_sys::{Blob, DragEvent, Event, File, FileReader, HtmlAnchorElement, HtmlInputElement, Url};
+use yew::prelude::*;
 
 use crate::kit::hooks::use_window_event;
-use crate::kit::prelude::*;
 use crate::state::store::use_dispatch;
 use crate::words::NOT_SAVED;
 

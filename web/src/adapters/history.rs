@@ -18,10 +18,10 @@ use tab::{Tab, has_own_history};
 use visits::{OWN_RUN, Visits, run_of, section_of};
 use wait::Wait;
 use yew::functional::UseForceUpdateHandle;
+use yew::prelude::*;
 
 use crate::adapters::{address, page_load};
 use crate::kit::hooks::use_window_event;
-use crate::kit::prelude::*;
 use crate::platform::location::{self, is_embedded};
 use crate::state::store::Dispatch;
 

@@ -18,9 +18,9 @@ use wasm_bindgen::JsCast;
 use web_sys::{
     Document, Event, EventInit, HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement,
 };
+use yew::prelude::*;
 
 use crate::kit::hooks::use_window_event;
-use crate::kit::prelude::*;
 use crate::platform::{location, storage};
 use crate::state::store::Dispatch;
 

@@ -6,8 +6,7 @@ use dynamo_session::session::Session;
 use dynamo_sim::Command;
 use dynamo_sim::script::OperationKind;
 use wasm_bindgen::prelude::*;
-
-use crate::kit::prelude::*;
+use yew::prelude::*;
 
 #[wasm_bindgen]
 extern "C" {

@@ -5,8 +5,8 @@ use gloo_render::request_animation_frame;
 use gloo_timers::callback::Timeout;
 use js_sys::{Array, Function, Promise, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
+use yew::prelude::*;
 
-use crate::kit::prelude::*;
 use crate::platform::location::is_embedded;
 use crate::state::store::Dispatch;
 

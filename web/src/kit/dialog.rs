@@ -3,8 +3,8 @@
 use gloo_utils::document;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlDialogElement, HtmlElement};
+use yew::prelude::*;
 
-use super::prelude::*;
 use super::tag;
 
 /// The props of [`Dialog`].

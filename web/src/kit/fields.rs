@@ -4,8 +4,8 @@ use gloo_timers::callback::Timeout;
 use web_sys::{
     Element, EventInit, HtmlButtonElement, HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement,
 };
+use yew::prelude::*;
 
-use super::prelude::*;
 use super::tag;
 
 /// A handler for submitted forms. It keeps the browser from sending the form.

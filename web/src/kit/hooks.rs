@@ -12,8 +12,7 @@ use web_sys::{
     Element, Event, HtmlElement, IntersectionObserver, IntersectionObserverEntry, ResizeObserver,
     ScrollIntoViewOptions, ScrollLogicalPosition,
 };
-
-use super::prelude::*;
+use yew::prelude::*;
 
 /// Matches if the person prefers reduced motion.
 pub(crate) const REDUCED_MOTION: &str = "(prefers-reduced-motion: reduce)";
@@ -22,16 +21,12 @@ pub(crate) const WIDE: &str = "(width >= 64rem) and (height >= 28rem)";
 
 /// Handles an event of the window while the component is mounted. The handler may prevent the
 /// default.
-pub(crate) fn use_window_event(
-    kind: &'static str,
-    then: impl Fn(&Event) + 'static,
-) -> impl Hook<Output = ()> {
-    use_listener(kind, Rc::new(then))
-}
-
-/// Not generic, so that the module has one copy for all callers.
 #[hook]
-fn use_listener(kind: &'static str, then: Rc<dyn Fn(&Event)>) {
+pub(crate) fn use_window_event<F>(kind: &'static str, then: F)
+where
+    F: Fn(&Event) + 'static,
+{
+    let then = Rc::new(then);
     let latest = use_mut_ref(|| then.clone());
     *latest.borrow_mut() = then;
     use_effect_with(kind, move |kind| {

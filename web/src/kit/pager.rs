@@ -7,9 +7,9 @@ use std::rc::Rc;
 
 use web_sys::HtmlElement;
 use yew::functional::UseForceUpdateHandle;
+use yew::prelude::*;
 
 use super::hooks::focus_first;
-use super::prelude::*;
 use super::tag;
 
 /// Remembers where the reader is in a list.

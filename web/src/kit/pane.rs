@@ -1,9 +1,8 @@
 //! A body that scrolls, and shows that it does, above a footer that does not; see `pane.css`.
 
-use super::prelude::*;
+use yew::prelude::*;
 
 /// A pane whose body has this class. An empty footer takes no room.
-#[inline(never)]
 pub(crate) fn pane(class: &'static str, body: Html, footer: Html) -> Html {
     html! {
         <div class="pane">

@@ -2,8 +2,7 @@
 
 use gloo_timers::callback::Timeout;
 use js_sys::Date;
-
-use crate::kit::prelude::*;
+use yew::prelude::*;
 
 /// The records that are simulated at a time.
 const SLICE: usize = 2_000;

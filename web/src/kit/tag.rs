@@ -1,5 +1,4 @@
-//! The most common elements. Each `html!` compiles to its own code, so sharing these keeps the
-//! module small.
+//! Elements that look the same wherever the page uses them.
 
 use yew::html::IntoEventCallback;
 use yew::prelude::*;
@@ -10,27 +9,20 @@ pub(crate) fn button(
     name: impl Into<Html>,
     onclick: impl IntoEventCallback<MouseEvent>,
 ) -> Html {
-    #[inline(never)]
-    fn build(class: &'static str, name: Html, onclick: Option<Callback<MouseEvent>>) -> Html {
-        html! { <button type="button" {class} {onclick}>{ name }</button> }
-    }
-    build(class, name.into(), onclick.into_event_callback())
+    html! { <button type="button" {class} {onclick}>{ name.into() }</button> }
 }
 
 /// A paragraph of secondary text.
-#[inline(never)]
 pub(crate) fn hint(text: impl Into<Html>) -> Html {
     html! { <p class="hint">{ text.into() }</p> }
 }
 
 /// Details that stay folded until they are asked for.
-#[inline(never)]
 pub(crate) fn fold(name: &'static str, details: Html) -> Html {
     html! { <details class="fold"><summary>{ name }</summary>{ details }</details> }
 }
 
 /// The heading of a section.
-#[inline(never)]
 pub(crate) fn heading(text: impl Into<Html>) -> Html {
     html! { <h3>{ text.into() }</h3> }
 }

@@ -7,9 +7,9 @@ use dynamo_session::course::study::{Reader, Study};
 use dynamo_session::session::{Action, Session};
 use dynamo_session::storage::homework::{HomeworkAttempt, ResumeQuestion};
 use dynamo_sim::english;
+use yew::prelude::*;
 
 use crate::kit::hooks::use_window_event;
-use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::platform::date;
 use crate::state::store::{Dispatch, use_dispatch};

@@ -8,9 +8,9 @@ use dynamo_session::session::{Action, Session};
 use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::Moment;
 use dynamo_sim::history::{BranchTree, Place};
+use yew::prelude::*;
 
 use super::text::Text;
-use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::state::store::Dispatch;
 

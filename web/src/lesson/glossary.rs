@@ -2,8 +2,8 @@
 
 use dynamo_session::course::study::Study;
 use dynamo_session::session::Navigate;
+use yew::prelude::*;
 
-use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::lesson::text::Text;
 use crate::state::store::use_dispatch;

@@ -16,10 +16,10 @@ use gloo_timers::callback::Interval;
 use gloo_utils::document;
 use js_sys::{Array, JSON};
 use wasm_bindgen::JsValue;
+use yew::prelude::*;
 
 use super::score::Credit;
 use crate::kit::hooks::use_window_event;
-use crate::kit::prelude::*;
 use crate::platform::frame::{field, message_id, object, tell, use_messages};
 use crate::state::store::{Dispatch, use_dispatch};
 

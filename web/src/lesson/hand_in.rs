@@ -3,11 +3,11 @@
 use dynamo_session::course::study::Study;
 use dynamo_session::session::Action;
 use web_sys::HtmlTextAreaElement;
+use yew::prelude::*;
 
 use crate::adapters::files;
 use crate::kit::dialog::{self, Dialog};
 use crate::kit::fields::{Field, on_type};
-use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::platform::{clipboard, location};
 use crate::state::store::{Dispatch, use_dispatch};

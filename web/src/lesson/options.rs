@@ -3,9 +3,9 @@
 use dynamo_lessons::Answer;
 use dynamo_session::course::task::{letters, right_options, selected};
 use dynamo_session::storage::homework::Note;
+use yew::prelude::*;
 
 use super::text::{Text, button_text, inlines};
-use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::state::store::use_dispatch;
 

@@ -2,10 +2,10 @@
 
 use dynamo_lessons::practice::{MAX_PER_KIND, PracticeSet, ProblemKind};
 use dynamo_session::session::Navigate;
+use yew::prelude::*;
 
 use super::onward;
 use crate::kit::fields::on_choose;
-use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::state::store::{Dispatch, use_dispatch};
 

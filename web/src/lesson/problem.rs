@@ -11,11 +11,11 @@ use dynamo_session::course::study::Reader;
 use dynamo_session::course::task::{Practice, SEPARATOR};
 use dynamo_session::session::Action;
 use itertools::Itertools;
+use yew::prelude::*;
 
 use super::text::Text;
 use crate::kit::fields::{on_submit, on_type};
 use crate::kit::hooks::focus_first;
-use crate::kit::prelude::*;
 use crate::parts::reading::MoreBelow;
 use crate::state::store::use_dispatch;
 

@@ -6,8 +6,7 @@ use dynamo_session::course::study::Study;
 use dynamo_session::course::task::GradedKind;
 use dynamo_session::storage::homework::Keeping;
 use dynamo_sim::english;
-
-use crate::kit::prelude::*;
+use yew::prelude::*;
 
 /// Who receives the score of a lesson.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -6,11 +6,11 @@ use dynamo_session::course::lecture::Deck;
 use dynamo_session::course::slide::Slide;
 use dynamo_session::session::Session;
 use web_sys::HtmlElement;
+use yew::prelude::*;
 
 use super::problem::statement;
 use super::text::{Text, inlines};
 use crate::kit::hooks::use_size;
-use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::parts::withheld::show_answers;
 use crate::state::store::{Dispatch, use_dispatch};

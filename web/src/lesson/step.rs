@@ -9,6 +9,7 @@ use dynamo_session::course::study::{Reader, Study};
 use dynamo_session::session::Action;
 use dynamo_session::shown::exercise::has_blind_write;
 use dynamo_session::storage::homework::Keeping;
+use yew::prelude::*;
 
 use super::ending::ending;
 use super::options::Options;
@@ -16,7 +17,6 @@ use super::problem::{self, ProblemForm};
 use super::score::{self, Credit};
 use super::{help, interlude};
 use crate::kit::pane::pane;
-use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::lesson::text::{Text, inlines};
 use crate::parts::reading::{KeptInView, MoreBelow, use_reading_place};

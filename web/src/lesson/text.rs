@@ -10,9 +10,9 @@ use dynamo_session::session::{Select, Session};
 use dynamo_session::shown::written;
 use dynamo_sim::Moment;
 use itertools::Itertools;
+use yew::prelude::*;
 
 use crate::kit::fields::is_within;
-use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::parts::{Chip, Term};
 use crate::state::store::{Dispatch, use_dispatch};

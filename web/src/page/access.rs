@@ -8,9 +8,9 @@ use dynamo_session::shown::Shown;
 use dynamo_sim::trace::{EventId, Record};
 use dynamo_sim::{Command, Moment, TraceEvent};
 use gloo_utils::{document, window};
+use yew::prelude::*;
 
 use super::header::FREE_PLAY;
-use crate::kit::prelude::*;
 use crate::stage::captions::narration;
 
 /// What is open, before the name of the page.

@@ -9,11 +9,11 @@ use dynamo_session::session::{Action, Select, Session};
 use dynamo_session::shown::Shown;
 use dynamo_sim::Command;
 use wasm_bindgen::JsCast;
+use yew::prelude::*;
 
 use super::regions::{Part, Regions, Wanted};
 use crate::kit::fields::keeps_all_keys;
 use crate::kit::hooks::{WIDE, find, focus_first, use_media, use_window_event};
-use crate::kit::prelude::*;
 use crate::panels::explanation::Explanation;
 use crate::panels::inspector::Inspector;
 use crate::panels::selected::selection_bar;

@@ -6,10 +6,10 @@ use dynamo_session::session::{Playback, Presenting, Session};
 use dynamo_session::trace::order::Way;
 use wasm_bindgen::JsCast;
 use web_sys::KeyboardEvent;
+use yew::prelude::*;
 
 use crate::kit::fields::is_within;
 use crate::kit::hooks::use_window_event;
-use crate::kit::prelude::*;
 use crate::platform::frame::{field, tell, use_messages};
 use crate::platform::location::parameter;
 use crate::platform::presentation::{self, presenter};

@@ -3,9 +3,9 @@
 use dynamo_session::selection::topic::Topic;
 use dynamo_session::session::{Navigate, Session};
 use dynamo_session::shown::Shown;
+use yew::prelude::*;
 
 use crate::kit::pane::pane;
-use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::lesson::score::Credit;
 use crate::lesson::slide::presented;

@@ -7,13 +7,13 @@ use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Select, Session, Touring};
 use dynamo_session::shown::Shown;
 use dynamo_session::storage::workspace::Workspace;
+use yew::prelude::*;
 
 use super::gallery::reset_progress_dialog;
 use super::help::Help;
 use super::paper::Preview;
 use crate::adapters::pictures::Diagrams;
 use crate::kit::dialog::{self, Dialog};
-use crate::kit::prelude::*;
 use crate::lesson::hand_in::HandInDialog;
 use crate::panels::cluster::new_cluster::NewClusterDialog;
 use crate::panels::merge::ConflictDialog;

@@ -7,10 +7,10 @@
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
 use gloo_utils::window;
 use web_sys::{Element, Event};
+use yew::prelude::*;
 
 use crate::kit::fields::is_within;
 use crate::kit::hooks::focus_first;
-use crate::kit::prelude::*;
 use crate::kit::scheduler::flush;
 use crate::state::store::Dispatch;
 

@@ -24,6 +24,7 @@ pub(crate) use host::let_go;
 use layout::{Choices, Layout, Situation, Space, Subject};
 use parts::Drawing;
 use remote::Remote;
+use yew::prelude::*;
 
 use super::card::{card, use_crash_key};
 use super::clicker;
@@ -33,7 +34,6 @@ use super::shell::{Parts, shell};
 use super::tools::{self, Tools};
 use crate::adapters::files::use_no_drops;
 use crate::kit::hooks::{find, use_media, use_size};
-use crate::kit::prelude::*;
 use crate::lesson::grading::use_grading;
 use crate::panels::bar::use_width;
 use crate::platform::controls::Control;

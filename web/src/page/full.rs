@@ -9,6 +9,7 @@ use dynamo_session::session::Session;
 use dynamo_session::shown::Shown;
 use layout::Layout;
 use parts::Drawing;
+use yew::prelude::*;
 
 use super::card::{card, use_crash_key};
 use super::dialogs::{self, dialog};
@@ -19,7 +20,6 @@ use super::shell::{Parts, shell};
 use super::tools::{self, Tools};
 use crate::adapters::files;
 use crate::kit::hooks::{WIDE, find, use_media, use_readable};
-use crate::kit::prelude::*;
 use crate::platform::theme;
 use crate::stage::replay;
 use crate::state::dialogs::Open;

@@ -14,9 +14,9 @@ use dynamo_session::shown::cover;
 use dynamo_session::shown::ring_data::RingData;
 use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::Run;
+use yew::prelude::*;
 
 use super::figures::Figure;
-use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::lesson::slide::solution;
 use crate::lesson::text::{Text, inlines};

@@ -7,11 +7,11 @@ use dynamo_session::session::{Action, Branching, Explain, Layer, Playback, Selec
 use dynamo_session::trace::order::Way;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent};
+use yew::prelude::*;
 
 use super::{clicker, embed};
 use crate::kit::fields::{is_within, keeps_all_keys};
 use crate::kit::hooks::{find, use_window_event};
-use crate::kit::prelude::*;
 use crate::lesson::earlier_work;
 use crate::platform::location::Form;
 use crate::platform::{presentation, shortcuts};

@@ -2,9 +2,9 @@
 
 use dynamo_session::session::Session;
 use dynamo_session::shown::Shown;
+use yew::prelude::*;
 
 use super::regions::Regions;
-use crate::kit::prelude::*;
 use crate::lesson::step::task;
 use crate::panels::merge::{Brief, MergeTable};
 use crate::panels::tour::marked_up;

@@ -5,9 +5,9 @@ use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Action, Notice, Select, Session, Unstored};
 use dynamo_session::storage::homework::Keeping;
 use gloo_timers::callback::Timeout;
+use yew::prelude::*;
 
 use crate::adapters::files;
-use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::platform::storage;
 use crate::state::store::use_dispatch;

@@ -8,13 +8,13 @@ use gloo_utils::{document_element, window};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
+use yew::prelude::*;
 
 use super::figures;
 use super::handout::{Handout, choices};
 use super::sheet::Sheet;
 use crate::adapters::package::Package;
 use crate::adapters::{address, embed_code};
-use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::lesson::text::Text;
 use crate::platform::location::hash;

@@ -11,10 +11,10 @@ use dynamo_session::course::study::Study;
 use dynamo_session::session::{Action, Branching, Replaying, Select, Session};
 use dynamo_session::shown::{Shown, trees};
 use dynamo_sim::{Command, Time};
+use yew::prelude::*;
 
 use crate::kit::anchored::Anchored;
 use crate::kit::hooks::{REDUCED_MOTION, use_media};
-use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::lesson::problem::figure::use_answered;
 use crate::platform::skip;

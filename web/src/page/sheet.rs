@@ -6,9 +6,9 @@ use dynamo_lessons::practice::{Part, PracticeProblem, ProblemKind, ResponseKind}
 use dynamo_session::address::practice_link;
 use dynamo_session::course::task::Practice;
 use dynamo_session::session::Navigate;
+use yew::prelude::*;
 
 use crate::kit::fields::switch;
-use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::lesson::problem::statement;
 use crate::lesson::text::Text;

@@ -66,7 +66,6 @@ pub(crate) fn shell(regions: &Regions, parts: Parts, class: Classes, node: NodeR
 }
 
 /// A part in the region of this name. Without one it is hidden.
-#[inline(never)]
 pub(crate) fn region(name: Option<&'static str>, part: Html) -> Html {
     html! { <div class="region" data-region={name} hidden={name.is_none()}>{ part }</div> }
 }

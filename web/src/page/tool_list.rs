@@ -4,12 +4,12 @@ use dynamo_analysis::overview::Mode;
 use dynamo_lessons::Tab;
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Select, Touring};
+use yew::prelude::*;
 
 use super::header::{FREE_PLAY, use_free_play};
 use crate::kit::fields::on_choose;
 use crate::kit::hooks::{WIDE, use_media};
 use crate::kit::pane::pane;
-use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::platform::theme::Theme;
 use crate::state::dialogs::Open;

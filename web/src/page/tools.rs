@@ -7,11 +7,11 @@ use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Select, Session};
 use dynamo_session::shown::Shown;
 use dynamo_sim::Moment;
+use yew::prelude::*;
 
 use super::gallery::{Lessons, YourWork};
 use super::tool_list::ToolList;
 use crate::kit::pane::pane;
-use crate::kit::prelude::*;
 use crate::kit::tabs::tab_row;
 use crate::kit::tag;
 use crate::lesson::glossary::Glossary;

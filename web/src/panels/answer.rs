@@ -21,8 +21,8 @@ use dynamo_sim::english;
 use dynamo_sim::trace::{Access, Ended, EventId};
 use dynamo_sim::view::RequestView;
 use itertools::Itertools;
+use yew::prelude::*;
 
-use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::kit::text::{length, list, woven};
 use crate::panels::dropped::Dropped;

@@ -1,9 +1,9 @@
 //! Which controls an embed has in its row of actions. All others are under More.
 
 use dynamo_session::selection::topic::Topic;
+use yew::prelude::*;
 
 use crate::kit::hooks::use_media;
-use crate::kit::prelude::*;
 use crate::platform::controls::Control;
 
 /// The row of actions. It has the first experiment of its mode.

@@ -3,6 +3,7 @@
 use dynamo_core::Key;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::shown::Shown;
+use yew::prelude::*;
 
 use super::cluster::breaking::{self, Traffic};
 use super::cluster::offer::Offer;
@@ -10,7 +11,6 @@ use super::cluster::settings::{Replicas, Settings};
 use super::merge;
 use super::modes::ring::{Weight, token_choice};
 use super::modes::{Place, members, merkle};
-use crate::kit::prelude::*;
 use crate::platform::controls::{Control, ControlSet};
 use crate::state::store::{Dispatch, use_dispatch};
 use crate::words::{CREATE_A_CONFLICT, N_LABEL, R_LABEL, W_LABEL};

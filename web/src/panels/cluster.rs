@@ -12,8 +12,8 @@ use dynamo_session::selection::topic::Topic;
 use dynamo_session::session::Session;
 use dynamo_session::shown::Shown;
 use settings::Settings;
+use yew::prelude::*;
 
-use crate::kit::prelude::*;
 use crate::panels::bar::Bar;
 use crate::panels::replay;
 use crate::state::store::use_dispatch;

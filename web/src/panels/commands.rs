@@ -1,12 +1,12 @@
 //! A form for any command, made from the table of commands.
 
-use crate::kit::prelude::*;
 use crate::state::store::use_dispatch;
 use dynamo_explain::phrases::command_help;
 use dynamo_scene::badges::Origin;
 use dynamo_session::session::{Action, Session};
 use dynamo_session::words::text;
 use dynamo_sim::script::{COMMANDS, CommandSpec};
+use yew::prelude::*;
 
 use crate::kit::fields::{Field, on_choose, on_submit, on_type};
 use crate::words::labels;

@@ -3,8 +3,8 @@
 use dynamo_core::RequestId;
 use dynamo_session::merge::dropped;
 use dynamo_session::shown::Shown;
+use yew::prelude::*;
 
-use crate::kit::prelude::*;
 use crate::state::store::use_dispatch;
 
 /// Further losses are folded.

@@ -10,11 +10,11 @@ use dynamo_session::shown::exercise::{self, Control, Entries};
 use dynamo_session::storage::homework::Note;
 use dynamo_sim::history::Place;
 use itertools::Itertools;
+use yew::prelude::*;
 
 use super::answer::Answer;
 use super::merge;
 use crate::kit::fields::{on_enter, on_type, switch, use_select};
-use crate::kit::prelude::*;
 use crate::state::store::{Dispatch, use_dispatch};
 
 /// The controls that the open exercise needs, and the result of the student's last request.

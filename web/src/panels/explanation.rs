@@ -20,11 +20,11 @@ use dynamo_session::words::text;
 use dynamo_sim::english;
 use dynamo_sim::trace::EventId;
 use gloo_timers::callback::Timeout;
+use yew::prelude::*;
 
 use crate::kit::dialog::focus;
 use crate::kit::hooks::{find, focus_first, use_readable};
 use crate::kit::pane::reveal;
-use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::state::shown::PanelProps;
 use crate::state::store::{Dispatch, use_dispatch};

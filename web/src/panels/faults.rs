@@ -1,7 +1,6 @@
 //! The faults that no inspector or mode offers: any partition, one link, a zone, and any command.
 
 use crate::kit::fields::{Field, on_choose, on_submit};
-use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::parts::{act_button, node};
 use crate::state::shown::PanelProps;
@@ -14,6 +13,7 @@ use dynamo_session::shown::Shown;
 use dynamo_session::trace::index::clients;
 use dynamo_session::words::{crash_zone, restart_zone};
 use dynamo_sim::{Command, english};
+use yew::prelude::*;
 
 use crate::panels::commands::AnyCommand;
 use crate::panels::link::LinkForm;

@@ -9,8 +9,8 @@ use dynamo_session::trace::problems;
 use dynamo_sim::script::stopped_clocks;
 use dynamo_sim::trace::EventId;
 use dynamo_sim::trace::timeouts::Warnings;
+use yew::prelude::*;
 
-use crate::kit::prelude::*;
 use crate::kit::slices::work_for_slice;
 use crate::kit::tag;
 use crate::kit::text::woven;

@@ -8,8 +8,8 @@ mod node;
 pub(super) mod operations;
 
 use dynamo_analysis::pick::Pick;
+use yew::prelude::*;
 
-use crate::kit::prelude::*;
 use crate::state::shown::PanelProps;
 use crate::state::store::use_dispatch;
 

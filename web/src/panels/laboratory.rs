@@ -26,11 +26,11 @@ use dynamo_lab::study::Sweep;
 use dynamo_session::shown::Shown;
 use dynamo_sim::Script;
 use dynamo_sim::script::half_width;
+use yew::prelude::*;
 
 use crate::adapters::files;
 use crate::kit::fields::{Choice, Field, on_submit, on_type, switch};
 use crate::kit::hooks::use_size;
-use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::panels::laboratory::export::ABOUT_THE_BAND;
 use crate::state::shown::PanelProps;

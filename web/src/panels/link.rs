@@ -1,7 +1,6 @@
 //! A form for one link in one direction: latency, loss and copies, or cut and heal.
 
 use crate::kit::fields::{Field, on_choose, on_submit, on_type};
-use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::state::store::use_dispatch;
 use dynamo_core::Endpoint;
@@ -9,6 +8,7 @@ use dynamo_session::session::Action;
 use dynamo_session::shown::Shown;
 use dynamo_sim::script::{Cut, LinkCommand, half_width};
 use dynamo_sim::{Command, ParseError};
+use yew::prelude::*;
 
 use crate::words::hand as words;
 

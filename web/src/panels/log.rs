@@ -18,9 +18,9 @@ use dynamo_sim::Moment;
 use dynamo_sim::time::millis;
 use dynamo_sim::trace::EventId;
 use web_sys::Element;
+use yew::prelude::*;
 
 use crate::kit::fields::is_within;
-use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::kit::text::woven;
 use crate::parts::{phrase, step_number, why};

@@ -7,9 +7,9 @@ pub(super) mod ring;
 use dynamo_session::selection::topic::Topic;
 use dynamo_session::session::Select;
 use dynamo_session::shown::Shown;
+use yew::prelude::*;
 
 use crate::kit::fields::Choice;
-use crate::kit::prelude::*;
 use crate::panels::cluster::group;
 use crate::state::store::use_dispatch;
 

@@ -2,8 +2,8 @@
 
 use dynamo_session::commands::what_if::Offer;
 use dynamo_session::session::Replaying;
+use yew::prelude::*;
 
-use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::state::store::Dispatch;
 

@@ -16,13 +16,13 @@ use dynamo_session::tour::insight::unbroken;
 use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::view::RequestView;
 use wasm_bindgen::JsValue;
+use yew::prelude::*;
 
 use super::cluster::settings::Settings;
 use super::quorums;
 use super::search::FindCounterexample;
 use crate::kit::hooks::find;
 use crate::kit::pane::reveal_start;
-use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::state::shown::PanelProps;
 use crate::state::store::{Dispatch, use_dispatch};

@@ -3,7 +3,6 @@
 use crate::adapters::files;
 use crate::kit::dialog::Dialog;
 use crate::kit::fields::{on_submit, on_type};
-use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::state::store::{Dispatch, use_dispatch};
 use crate::state::surface::Surface;
@@ -17,6 +16,7 @@ use dynamo_session::storage::workspace::Workspace;
 use dynamo_sim::ParseError;
 use dynamo_sim::script::END_OF_LINE;
 use web_sys::HtmlTextAreaElement;
+use yew::prelude::*;
 
 const STALE: &str = "You typed this draft for another run, or for an earlier state of this one. \
     Apply it as a new document, or show the current text. Either way, both are kept.";

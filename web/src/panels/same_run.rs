@@ -5,9 +5,9 @@ use std::rc::Rc;
 use dynamo_session::commands::what_if::WhatIf;
 use dynamo_session::document::Document;
 use dynamo_session::session::Branching;
+use yew::prelude::*;
 
 use crate::kit::fields::use_select;
-use crate::kit::prelude::*;
 use crate::state::store::use_dispatch;
 
 #[derive(PartialEq, Properties)]

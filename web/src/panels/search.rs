@@ -14,9 +14,9 @@ use dynamo_sim::history::{Bookmark, PickName, Saved};
 use dynamo_sim::script::half_width;
 use dynamo_sim::swarm::FaultGroup;
 use gloo_timers::callback::Timeout;
+use yew::prelude::*;
 
 use crate::kit::fields::{Field, on_submit, on_type};
-use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::state::shown::PanelProps;
 use crate::state::store::{Dispatch, use_dispatch};

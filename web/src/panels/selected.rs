@@ -4,9 +4,9 @@ use dynamo_analysis::pick::Pick;
 use dynamo_explain::steps::purpose;
 use dynamo_session::shown::Shown;
 use dynamo_session::shown::phrase::Phrase;
+use yew::prelude::*;
 
 use super::inspector::message::faults;
-use crate::kit::prelude::*;
 use crate::parts::link;
 use crate::state::store::use_dispatch;
 

@@ -13,10 +13,10 @@ use dynamo_sim::script::{
     Line, SETTINGS, SettingGroup, SettingSpec, standard_term, unused_settings,
 };
 use dynamo_sim::{Command, Script};
+use yew::prelude::*;
 
 use crate::kit::fields::{Choice, Field, on_submit, on_type};
 use crate::kit::pane::pane;
-use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::kit::text::length;
 use crate::state::store::{Dispatch, use_dispatch};

@@ -20,11 +20,11 @@ use dynamo_session::course::hand_in;
 use dynamo_session::course::predicted::Predicted;
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::Session;
+use yew::prelude::*;
 
 use crate::adapters::pictures::{Diagrams, Figure};
 use crate::kit::dialog::Dialog;
 use crate::kit::fields::is_within;
-use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::parts::withheld::{self, is_withheld};
 use crate::platform::manual;

@@ -7,11 +7,11 @@ use std::rc::Rc;
 use dynamo_session::session::{Action, UserInput};
 use dynamo_session::status::{ClusterProblem, ClusterStatus, Concern, Remedy};
 use fit::use_fitting;
+use yew::prelude::*;
 
 use crate::kit::fields::is_within;
 use crate::kit::hooks::{use_media, use_window_event};
 use crate::kit::icons::Icon;
-use crate::kit::prelude::*;
 use crate::state::store::use_dispatch;
 
 /// Matches if the column of controls has room for the status.

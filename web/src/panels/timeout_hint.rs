@@ -5,8 +5,8 @@ use dynamo_sim::script::{SettingSpec, setting_name};
 use dynamo_sim::trace::EventId;
 use dynamo_sim::trace::timeouts::Advice;
 use itertools::Itertools;
+use yew::prelude::*;
 
-use crate::kit::prelude::*;
 use crate::kit::tag;
 
 /// The props of [`TimeoutHint`].

@@ -17,9 +17,9 @@ use dynamo_session::shown::health::{ADDED, Report, WHY_LATEST};
 use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::Time;
 use dynamo_sim::trace::EventId;
+use yew::prelude::*;
 
 use crate::adapters::files;
-use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::panels::same_run::SameRun;
 use crate::platform::theme;

@@ -7,10 +7,10 @@ use dynamo_session::tour::insight::{Insight, Piece, pieces, unbroken};
 use dynamo_session::tour::prediction::Prediction;
 use dynamo_session::tour::suggestion::TourStep;
 use dynamo_sim::english;
+use yew::prelude::*;
 
 use super::quorums;
 use crate::kit::pane::{pane, rewind};
-use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::parts::reading::MoreBelow;
 use crate::parts::{Term, chip, version};

@@ -16,10 +16,10 @@ use options::{Options, node_labels};
 use request::{Request, has_long_value};
 use result::{hidden_put, losses, result, result_line};
 use state::{RequestState, use_request};
+use yew::prelude::*;
 
 use crate::kit::fields::on_submit;
 use crate::kit::pane::pane;
-use crate::kit::prelude::*;
 use crate::panels::bar::{Bar, Piece};
 use crate::panels::cluster::shortcut::{quorum_button, quorum_row};
 use crate::panels::{merge, replay};

@@ -7,10 +7,10 @@ use dynamo_session::commands::what_if::WhatIf;
 use dynamo_session::commands::what_if::choices::{Choice, Row, menu};
 use dynamo_session::session::Replaying;
 use dynamo_sim::history::BranchTree;
+use yew::prelude::*;
 
 use crate::kit::hooks::{find, focus_first};
 use crate::kit::pane::reveal;
-use crate::kit::prelude::*;
 use crate::state::store::use_dispatch;
 
 /// Its button has this as a label too, which leaves out the arrow that the style sheet adds.

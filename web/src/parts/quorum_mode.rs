@@ -7,9 +7,9 @@ use dynamo_session::commands::quorum::counted_replicas;
 use dynamo_session::session::Action;
 use dynamo_sim::script::Setting;
 use dynamo_sim::{Command, View};
+use yew::prelude::*;
 
 use crate::kit::fields::{switch, use_select};
-use crate::kit::prelude::*;
 use crate::state::store::{Dispatch, use_dispatch};
 
 const MODES: [(Strictness, &str); 3] =

@@ -7,10 +7,10 @@ use std::rc::Rc;
 pub(crate) use more_below::MoreBelow;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
+use yew::prelude::*;
 
 use crate::kit::hooks::{find, use_size, use_window_event};
 use crate::kit::pane::rewind;
-use crate::kit::prelude::*;
 
 /// The space around what is kept in view, in pixels.
 const GAP: f64 = 8.0;

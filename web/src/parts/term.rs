@@ -3,9 +3,9 @@
 use dynamo_lessons::{Block, Inline, plain, syllabus};
 use dynamo_sim::english;
 use web_sys::Element;
+use yew::prelude::*;
 
 use crate::kit::pane::hidden_below;
-use crate::kit::prelude::*;
 use crate::words;
 use crate::words::SEE_AN_EXAMPLE;
 

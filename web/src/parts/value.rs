@@ -5,11 +5,11 @@ use dynamo_core::{RequestId, Value};
 use dynamo_explain::excerpt;
 use dynamo_session::shown::written;
 use dynamo_sim::View;
+use yew::prelude::*;
 
 use super::abridged::Abridged;
 use crate::kit::dialog::Dialog;
 use crate::kit::icons::Icon;
-use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::kit::text::value;
 use crate::platform::clipboard;

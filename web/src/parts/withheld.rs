@@ -1,8 +1,8 @@
 //! "Show answers" with its cost, wherever the answers of an assignment are withheld.
 
 use dynamo_session::session::{Presenting, Session};
+use yew::prelude::*;
 
-use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::platform::presentation::presenter;
 use crate::state::store::Dispatch;

@@ -4,9 +4,9 @@ use dynamo_session::course::lecture::Presenter;
 use gloo_utils::{document, document_element, window};
 use js_sys::{Function, Promise, Reflect};
 use wasm_bindgen::JsCast;
+use yew::prelude::*;
 
 use crate::kit::hooks::{focus_first, use_window_event};
-use crate::kit::prelude::*;
 use crate::platform::location::{is_embedded, parameter};
 
 const ATTRIBUTE: &str = "data-presenting";

@@ -7,9 +7,9 @@ use std::cell::Cell;
 use js_sys::Promise;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
+use yew::prelude::*;
 
 use crate::kit::hooks::find;
-use crate::kit::prelude::*;
 use crate::platform::location::{base, is_hosted};
 
 const DIRECTORY: &str = concat!(env!("CARGO_PKG_VERSION"), "/");

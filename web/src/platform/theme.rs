@@ -1,6 +1,7 @@
 //! The colours of the page: light, dark, or as the system has them.
 
-use crate::kit::prelude::*;
+use yew::prelude::*;
+
 use crate::platform::{location, storage};
 
 /// A colour theme.

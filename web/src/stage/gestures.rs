@@ -12,6 +12,7 @@ use dynamo_session::shown::ring_data::{Frame, RingData};
 use dynamo_sim::Command;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
+use yew::prelude::*;
 
 use super::hand::Hand;
 use super::intent::Intent;
@@ -19,7 +20,6 @@ use super::magnifier::node_list;
 use super::pointer::{Button, Press, item_at, place_in};
 use crate::kit::dialog;
 use crate::kit::hooks::find;
-use crate::kit::prelude::*;
 use crate::platform::{presentation, shortcuts};
 use crate::state::dialogs::Open;
 use crate::state::store::Dispatch;

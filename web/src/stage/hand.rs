@@ -11,9 +11,9 @@ use dynamo_scene::stage::{Knife, Lasso, NoCut, Stops, cut_off, knife, lasso, mar
 use dynamo_session::shown::ring_data::RingData;
 use dynamo_sim::script::Cut;
 use dynamo_sim::{Command, View};
+use yew::prelude::*;
 
 use crate::kit::fields::Choice;
-use crate::kit::prelude::*;
 use crate::kit::shapes::element;
 use crate::kit::tag;
 use crate::words::hand as words;

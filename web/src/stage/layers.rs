@@ -11,8 +11,8 @@ use dynamo_scene::shape::Item;
 use dynamo_scene::stage::{Geometry, Layer, is_crowd, is_same_ring};
 use dynamo_session::shown::ring_data::{Frame, RingData};
 use dynamo_sim::View;
+use yew::prelude::*;
 
-use crate::kit::prelude::*;
 use crate::kit::shapes::elements;
 
 /// The props of [`Layers`].

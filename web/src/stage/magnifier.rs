@@ -8,9 +8,9 @@ use dynamo_session::selection::topic::Topic;
 use dynamo_session::shown::ring_data::{Magnifier, RingData};
 use gloo_timers::callback::Timeout;
 use web_sys::Element;
+use yew::prelude::*;
 
 use super::pointer::Button;
-use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::platform::{presentation, stage_room};
 use crate::state::store::use_dispatch;

@@ -8,10 +8,10 @@ use dynamo_session::session::{Replaying, Session};
 use dynamo_session::shown::replay::{Comparison, Side};
 use dynamo_session::trace::order::Way;
 use gloo_timers::callback::Timeout;
+use yew::prelude::*;
 
 use super::still::Still;
 use crate::kit::hooks::use_size;
-use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::parts::choices::Choices;
 use crate::state::store::use_dispatch;

@@ -12,9 +12,9 @@ use dynamo_session::shown::watch::Watch;
 use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::View;
 use dynamo_sim::history::Cursor;
+use yew::prelude::*;
 
 use crate::kit::hooks::{WIDE, use_media};
-use crate::kit::prelude::*;
 
 /// The props of a panel.
 #[derive(Clone, PartialEq, Properties)]

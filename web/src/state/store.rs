@@ -8,8 +8,8 @@ use dynamo_session::storage::workspace::Workspace;
 use gloo_timers::callback::Interval;
 use wasm_bindgen::prelude::*;
 use yew::functional::UseForceUpdateHandle;
+use yew::prelude::*;
 
-use crate::kit::prelude::*;
 use crate::kit::slices::work_for_slice;
 use crate::state::dialogs::{Dialogs, Open};
 use crate::state::surface::Surface;

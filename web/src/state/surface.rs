@@ -18,8 +18,8 @@
 
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::Session;
+use yew::prelude::*;
 
-use crate::kit::prelude::*;
 use crate::platform::controls::{Control, ControlSet, Controls};
 use crate::platform::location::Form;
 use crate::platform::presentation;

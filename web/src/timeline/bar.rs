@@ -6,6 +6,7 @@ use dynamo_analysis::overview::Mode;
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::Session;
 use dynamo_sim::Time;
+use yew::prelude::*;
 
 use super::axis::Axis;
 use super::incidents::Incidents;
@@ -16,7 +17,6 @@ use super::slider::{Grip, Slider, THUMB};
 use super::speed::SpeedChoice;
 use super::transport::Transport;
 use crate::kit::hooks::use_size;
-use crate::kit::prelude::*;
 use crate::kit::text::length;
 use crate::state::store::{Dispatch, use_dispatch};
 use crate::state::surface::Surface;

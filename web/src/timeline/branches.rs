@@ -4,9 +4,9 @@ use dynamo_session::session::Branching;
 use dynamo_session::shown::Shown;
 use dynamo_session::trace::problems::{does_not_apply, refusals};
 use dynamo_sim::history::Place;
+use yew::prelude::*;
 
 use crate::kit::fields::{on_submit, on_type};
-use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::kit::text::woven;
 use crate::parts::time;

@@ -7,9 +7,9 @@ use dynamo_scene::shape::{Point, number};
 use dynamo_session::shown::health::Report;
 use dynamo_sim::Time;
 use web_sys::Element;
+use yew::prelude::*;
 
 use crate::kit::hooks::{WIDE, find, use_media, use_size};
-use crate::kit::prelude::*;
 use crate::kit::shapes::element;
 use crate::state::store::use_dispatch;
 use crate::state::surface::Surface;

@@ -24,13 +24,13 @@ use dynamo_session::trace::order::{Way, neighbour};
 use dynamo_session::trace::problems::refusals;
 use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::history::BranchTree;
+use yew::prelude::*;
 
 use super::labels;
 use crate::kit::fields::is_within;
 use crate::kit::hooks::{find, focus_first, reveal, use_window_event};
 use crate::kit::icons::Icon;
 use crate::kit::pager::use_pager;
-use crate::kit::prelude::*;
 use crate::kit::slices::use_slices;
 use crate::kit::tag;
 use crate::state::store::{Dispatch, use_dispatch};

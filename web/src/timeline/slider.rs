@@ -6,11 +6,11 @@ use std::rc::Rc;
 use dynamo_session::session::Playback;
 use dynamo_sim::{Moment, Time};
 use yew::functional::UseForceUpdateHandle;
+use yew::prelude::*;
 
 use super::axis::Axis;
 use super::press::Press;
 use crate::kit::fields::typed;
-use crate::kit::prelude::*;
 use crate::state::store::Dispatch;
 
 /// The width of the thumb, in pixels. The track ends at its centre.

@@ -9,9 +9,9 @@ use dynamo_sim::history::{BranchTree, Place};
 use dynamo_sim::script::Trigger;
 use dynamo_sim::{Moment, Time};
 use web_sys::Element;
+use yew::prelude::*;
 
 use super::press::Press;
-use crate::kit::prelude::*;
 use crate::state::store::Dispatch;
 use crate::words;
 

@@ -2,9 +2,9 @@
 
 use dynamo_session::session::{Playback, Presenting};
 use dynamo_session::trace::order::Way;
+use yew::prelude::*;
 
 use crate::kit::icons::Icon;
-use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::platform::presentation;
 use crate::state::store::{Dispatch, use_dispatch};

@@ -7,9 +7,9 @@ use dynamo_session::trace::search::Search;
 use dynamo_sim::Time;
 use dynamo_sim::trace::Condition;
 use dynamo_sim::trace::until::names;
+use yew::prelude::*;
 
 use crate::kit::fields::{on_choose, on_submit};
-use crate::kit::prelude::*;
 use crate::parts::node_name;
 use crate::state::store::use_dispatch;
 use crate::words::until as said;

@@ -1,6 +1,7 @@
 //! Every hint in the cluster, by the node that stores it and the node that it is for.
 
-use crate::kit::prelude::*;
+use yew::prelude::*;
+
 use crate::kit::tag;
 use crate::kit::text::{list, woven};
 use crate::parts::{key, node};

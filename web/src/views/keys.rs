@@ -8,9 +8,9 @@ use dynamo_explain::phrases::replicas::status_word;
 use dynamo_session::session::Select;
 use dynamo_session::words::text;
 use dynamo_sim::english;
+use yew::prelude::*;
 
 use super::summary::{nothing, summary};
-use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::parts::{self, down};
 use crate::state::shown::PanelProps;

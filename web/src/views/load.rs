@@ -7,12 +7,12 @@ use dynamo_explain::phrases::overview::{unit, working_keys};
 use dynamo_explain::phrases::shares::automatic_scale;
 use dynamo_session::shown::{Shown, rings};
 use dynamo_sim::{View, english};
+use yew::prelude::*;
 
 use super::bar::bar;
 use super::outage::outage;
 use super::shares::Shares;
 use super::summary::summary;
-use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::parts::node;
 use crate::state::store::{Dispatch, use_dispatch};

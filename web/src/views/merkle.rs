@@ -12,11 +12,11 @@ use dynamo_session::commands::merkle::too_many_tokens;
 use dynamo_session::shown::Shown;
 use dynamo_session::shown::ring_data::RingData;
 use dynamo_session::shown::trees::{Scope, past_repairs};
+use yew::prelude::*;
 
 use super::bar::bar;
 use super::figure::{button, figure, sight, use_figure};
 use super::summary::nothing;
-use crate::kit::prelude::*;
 
 /// The latest search, for an animated export or a poster.
 pub(crate) fn draw(sight: &RingData, size: (f64, f64)) -> Option<Picture> {

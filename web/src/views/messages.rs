@@ -14,11 +14,11 @@ use dynamo_session::shown::ring_data::RingData;
 use dynamo_session::trace::flags;
 use dynamo_sim::trace::EventId;
 use web_sys::Element;
+use yew::prelude::*;
 
 use super::figure::{button, figure, sight, use_figure};
 use crate::kit::fields::Choice;
 use crate::kit::hooks::{focus_first, reveal};
-use crate::kit::prelude::*;
 use crate::state::shown::PanelProps;
 use crate::state::store::use_dispatch;
 

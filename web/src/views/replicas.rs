@@ -18,12 +18,12 @@ use dynamo_session::shown::Shown;
 use dynamo_session::words::text;
 use dynamo_sim::{View, english};
 use itertools::Itertools;
+use yew::prelude::*;
 
 use super::hints::Hints;
 use super::keys::{AllKeys, hidden_lack, status_class};
 use super::summary::remark;
 use super::walk::skipped_tokens;
-use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::parts::{Chip, down, hint, node};
 use crate::state::store::use_dispatch;

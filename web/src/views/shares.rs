@@ -7,8 +7,8 @@ use dynamo_explain::phrases::shares::{name, spread};
 use dynamo_scene::palette::node_class;
 use dynamo_session::session::{Action, UserInput};
 use dynamo_sim::english;
+use yew::prelude::*;
 
-use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::state::store::use_dispatch;
 

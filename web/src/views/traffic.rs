@@ -4,11 +4,11 @@ mod form;
 
 use dynamo_analysis::overview::Mode;
 use dynamo_session::shown::Shown;
+use yew::prelude::*;
 
 use super::durations::durations;
 use super::latency::Latency;
 use super::summary::remark;
-use crate::kit::prelude::*;
 use crate::kit::tag;
 
 /// Under traffic, the ring has no room for its legend.

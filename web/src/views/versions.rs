@@ -19,10 +19,10 @@ use dynamo_session::words::text;
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{View, english};
 use itertools::Itertools;
+use yew::prelude::*;
 
 use super::summary::{nothing, summary};
 use crate::kit::pane::reveal_end;
-use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::state::shown::PanelProps;
 use crate::state::store::use_dispatch;

@@ -3,7 +3,8 @@
 //! One crash shows as a lost write, a suspicion or a failed forward, depending on the node that
 //! received the request and on what it had learned before. A text names the crash in each case.
 
-use dynamo_core::collections::map;
+use std::collections::BTreeMap;
+
 use dynamo_core::{Endpoint, NodeId};
 use dynamo_sim::View;
 use dynamo_sim::script::FaultKind;
@@ -82,7 +83,7 @@ pub(super) fn in_order(faults: Vec<Statement>) -> Vec<Statement> {
         Claim::Faulty { node, why, .. } => Some(((why, node), fault)),
         _ => None,
     });
-    map(keyed).values().cloned().collect()
+    keyed.collect::<BTreeMap<_, _>>().into_values().collect()
 }
 
 impl Account {

@@ -5,7 +5,7 @@
 //! the latest write of each node that the version has seen, and the version itself.
 
 use dynamo_core::clock::{Actor, CausalContext, Dot};
-use dynamo_core::collections::{Map, map};
+use dynamo_core::collections::Map;
 use dynamo_core::{Key, NodeId, RequestId, Versions};
 use dynamo_sim::View;
 use dynamo_sim::trace::Trace;
@@ -56,7 +56,7 @@ impl<'a> Notation<'a> {
             }
             writes.push(new);
         }
-        notation.plain = map(writes.into_iter().map(|it| (it.dot, it.clock)));
+        notation.plain = writes.into_iter().map(|it| (it.dot, it.clock)).collect();
         notation
     }
 

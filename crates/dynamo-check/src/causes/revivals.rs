@@ -7,7 +7,6 @@ use dynamo_sim::trace::{Access, DiskFault, EventId, Record};
 use dynamo_sim::{Time, TraceEvent};
 
 use super::{Known, NOW, Source, source_of};
-use crate::by_request::insert_all;
 use crate::model::Loss;
 use crate::oracle::{StoreCause, StoreChange, puts_in};
 
@@ -88,7 +87,9 @@ impl Revivals {
     }
 
     fn blame(&mut self, why: Revival, source: Option<Source>, puts: Set<RequestId>) {
-        insert_all(&mut self.faults, puts.into_iter().filter_map(|it| Some((it, (why, source?)))));
+        if let Some(source) = source {
+            self.faults.extend(puts.into_iter().map(|put| (put, (why, source))));
+        }
     }
 
     /// Looks for writes that are in flight for longer than tombstones live, and for values that a

@@ -11,7 +11,7 @@ use dynamo_sim::{Time, TraceEvent};
 
 use super::faults::Link;
 use super::{Known, NOW, Source, is_fenced, ring_change};
-use crate::by_request::{ByRequest, insert_all};
+use crate::by_request::ByRequest;
 use crate::model::{Flight, Reply, Round, fired, noted};
 
 type Moment = (EventId, Time);
@@ -213,7 +213,9 @@ impl Trails {
                 self.takes((name.from, name.to), now, *due, known);
                 let task = task_of(&name.subject).filter(|it| name.from == it.0.into());
                 let sent = ((id, now), Source::Delay(due.since(now)));
-                insert_all(&mut self.tasks, task.map(|it| (it, sent)));
+                if let Some(task) = task {
+                    self.tasks.insert(task, sent);
+                }
                 let (put, why) = match (&**message, name.from, name.to) {
                     (Message::PutAgain(it), Endpoint::Client(_), _) => (it.request, Repeat::Retry),
                     (Message::PutReply(it), Endpoint::Node(by), Endpoint::Node(_)) => {

@@ -14,7 +14,7 @@ use dynamo_core::{Key, NodeId, RequestId, Store, Versions};
 use dynamo_sim::trace::{EventId, Settled};
 use dynamo_sim::{Finding, Setup, Status, Time, TraceEvent};
 
-use crate::by_request::{ByRequest, insert_all};
+use crate::by_request::ByRequest;
 use crate::causes::{Evidence, Known};
 use crate::check::Named;
 use crate::check::property::{Property, Step, Verdict};
@@ -58,7 +58,7 @@ impl Convergence {
             return Some(*node);
         }
         let held = oracle.places(key).map(|((node, _), versions)| (*node, versions));
-        let held: Map<NodeId, &Versions> = dynamo_core::collections::map(held);
+        let held: Map<NodeId, &Versions> = held.collect();
         let mut primaries = owners.iter();
         let first = held.get(primaries.next()?).copied();
         let odd = primaries.find(|node| !are_equal(oracle, key, held.get(node).copied(), first))?;
@@ -126,8 +126,9 @@ impl Property for Convergence {
     }
 
     fn see(&mut self, step: &mut Step) {
-        let keys = step.known.changes.iter().map(|it| (it.key.clone(), step.id));
-        insert_all(&mut self.changed, keys);
+        for change in &step.known.changes {
+            self.changed.insert(change.key.clone(), step.id);
+        }
         for change in &step.known.changes {
             change.offered.iter().for_each(|put| self.touched.insert(*put, step.id));
             if is_uniform(&change.key, step.known) {

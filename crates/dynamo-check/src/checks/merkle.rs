@@ -245,7 +245,7 @@ impl Merkle {
         roots: &[(Partition, Hash)],
         step: &mut Step,
     ) {
-        let named: Map<Partition, Hash> = dynamo_core::collections::map(roots.iter().copied());
+        let named: Map<Partition, Hash> = roots.iter().copied().collect();
         let all: Set<Partition> =
             self.shared(from, to).into_iter().chain(named.keys().copied()).collect();
         for partition in all {

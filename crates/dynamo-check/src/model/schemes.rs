@@ -5,7 +5,7 @@
 //! false sibling only after a truncation. The model of last write wins is in
 //! `oracle/puts/timestamps.rs`.
 
-use dynamo_core::collections::{Map, Set, map};
+use dynamo_core::collections::{Map, Set};
 use dynamo_core::{Key, NodeId, RequestId, Shared};
 
 use crate::oracle::{Oracle, Puts, Scheme, Written};
@@ -64,9 +64,9 @@ impl Schemes {
             Scheme::Clock { clock, context, counter } => (clock, context, *counter),
         };
         let (put, coordinator) = (written.put, written.dot.actor.node());
-        let clock: Clock = map(clock.iter().map(|(actor, counter)| (actor.node(), counter)));
+        let clock: Clock = clock.iter().map(|(actor, counter)| (actor.node(), counter)).collect();
         let mut whole: Clock =
-            map(context.actors().iter().map(|it| (it.node(), context.highest(it))));
+            context.actors().iter().map(|it| (it.node(), context.highest(it))).collect();
         let own = whole.entry(coordinator).or_default();
         *own = counter.max(*own).saturating_add(1);
         let is_right = clock.len() == whole.len().min(most_pairs.max(1))

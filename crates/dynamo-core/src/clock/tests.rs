@@ -1,5 +1,5 @@
 use super::*;
-use crate::collections::map;
+use crate::collections::Map;
 use alloc::vec::Vec;
 use proptest::prelude::*;
 
@@ -46,7 +46,7 @@ fn encoded(vector: &Map<Actor, u64>, loose: &[Dot]) -> Vec<u8> {
 #[test]
 fn the_last_counter_there_is_can_be_seen() {
     let last = dot(1, u64::MAX);
-    let bytes = encoded(&map([(last.actor, last.counter)]), &[last, dot(2, u64::MAX)]);
+    let bytes = encoded(&Map::from_iter([(last.actor, last.counter)]), &[last, dot(2, u64::MAX)]);
     let mut read: CausalContext = postcard::from_bytes(&bytes).unwrap();
     assert!(read.covers(&last) && read.covers(&dot(2, u64::MAX)));
     assert_eq!(read.loose().count(), 1);
@@ -101,7 +101,7 @@ proptest! {
         pairs in proptest::collection::vec((1u16..4, 0u64..4), 0..4),
         loose in proptest::collection::vec((1u16..4, 0u64..7), 0..8),
     ) {
-        let vector = map(pairs.iter().map(|(node, counter)| (dot(*node, 1).actor, *counter)));
+        let vector = Map::from_iter(pairs.iter().map(|(node, counter)| (dot(*node, 1).actor, *counter)));
         let loose: Vec<Dot> = loose.iter().map(|(node, counter)| dot(*node, *counter)).collect();
         let mut expected = context(&loose);
         for (actor, counter) in vector.iter() {

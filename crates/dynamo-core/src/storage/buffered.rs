@@ -4,7 +4,7 @@
 use alloc::vec::Vec;
 use core::ops::Bound;
 
-use super::tree::{Cell, Tree};
+use super::tree::Tree;
 use super::{Content, Memory, Slot};
 use crate::versions::Versions;
 
@@ -12,19 +12,20 @@ use crate::versions::Versions;
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Buffered {
     stored: Memory,
-    buffer: Tree,
+    /// `None` is a buffered deletion: the slot is empty, whatever is stored.
+    buffer: Tree<Option<Versions>>,
 }
 
 impl Buffered {
     pub(super) fn get(&self, slot: &Slot) -> Option<Versions> {
         match self.buffer.get(slot) {
-            Some(cell) => cell.content().cloned(),
+            Some(content) => content.clone(),
             None => self.stored.get(slot),
         }
     }
 
     pub(super) fn set(&mut self, slot: Slot, content: Option<Versions>) {
-        self.buffer.put(slot, Cell::of(content));
+        self.buffer.put(slot, content);
     }
 
     pub(super) fn from<'a>(&'a self, from: Bound<&Slot>) -> impl Iterator<Item = Slot> + use<'a> {
@@ -44,8 +45,8 @@ impl Buffered {
 
     pub(super) fn len(&self) -> usize {
         let mut len = self.stored.len();
-        for (slot, cell) in self.buffer.iter() {
-            len += usize::from(cell.content().is_some());
+        for (slot, content) in self.buffer.iter() {
+            len += usize::from(content.is_some());
             len -= usize::from(self.stored.get(slot).is_some());
         }
         len
@@ -63,8 +64,8 @@ impl Buffered {
     /// Stores the buffer and returns how many slots it had.
     pub(super) fn flush(&mut self) -> u32 {
         let buffer = core::mem::take(&mut self.buffer);
-        for (slot, cell) in buffer.iter() {
-            self.stored.set(slot.clone(), cell.content().cloned());
+        for (slot, content) in buffer.iter() {
+            self.stored.set(slot.clone(), content.clone());
         }
         buffer.len() as u32
     }
@@ -73,9 +74,9 @@ impl Buffered {
     pub(super) fn lose_buffer(&mut self) -> Vec<Content> {
         let buffer = core::mem::take(&mut self.buffer);
         let mut turned_back = Vec::new();
-        for (slot, cell) in buffer.iter() {
+        for (slot, content) in buffer.iter() {
             let stored = self.stored.get(slot);
-            if cell.content() != stored.as_ref() {
+            if *content != stored {
                 turned_back.push((slot.clone(), stored));
             }
         }

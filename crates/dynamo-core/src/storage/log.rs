@@ -19,7 +19,7 @@ use core::ops::{Bound, Range};
 
 use serde::{Deserialize, Serialize};
 
-use super::tree::{Cell, Tree};
+use super::tree::Tree;
 use super::{Broken, Slot};
 use crate::collections::Set;
 use crate::id::MAX_KEY_BYTES;
@@ -45,7 +45,7 @@ pub struct Recovery {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Log {
     bytes: Bytes,
-    index: Tree,
+    index: Tree<usize>,
 }
 
 /// The label before and after the content of a record.
@@ -131,7 +131,7 @@ impl Log {
 
     pub(super) fn set(&mut self, slot: Slot, content: Option<Versions>) {
         match content {
-            Some(_) => self.index.put(slot.clone(), Cell::At(self.bytes.len())),
+            Some(_) => self.index.put(slot.clone(), self.bytes.len()),
             None => self.index.remove(&slot),
         }
         self.bytes.append_record(&slot, content);
@@ -139,10 +139,7 @@ impl Log {
 
     /// The place of a slot's newest record.
     fn place(&self, slot: &Slot) -> Option<usize> {
-        match self.index.get(slot)? {
-            Cell::At(at) => Some(*at),
-            Cell::Holds(_) | Cell::Emptied => None,
-        }
+        self.index.get(slot).copied()
     }
 
     pub(super) fn from<'a>(
@@ -238,14 +235,14 @@ impl Log {
                     found.records += 1;
                     broken.remove(&slot);
                     match content {
-                        Some(_) => index.put(slot, Cell::At(here)),
+                        Some(_) => index.put(slot, here),
                         None => index.remove(&slot),
                     }
                     end
                 }
                 // It stays in the index, so that a read of the slot reports it.
                 Found::Broken { slot, end } => {
-                    index.put(slot.clone(), Cell::At(here));
+                    index.put(slot.clone(), here);
                     broken.insert(slot);
                     end
                 }

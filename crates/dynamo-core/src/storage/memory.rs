@@ -3,23 +3,23 @@
 use core::ops::Bound;
 
 use super::Slot;
-use super::tree::{Cell, Tree};
+use super::tree::Tree;
 use crate::versions::Versions;
 
 /// The versions of every slot.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Memory {
-    slots: Tree,
+    slots: Tree<Versions>,
 }
 
 impl Memory {
     pub(super) fn get(&self, slot: &Slot) -> Option<Versions> {
-        self.slots.get(slot).and_then(Cell::content).cloned()
+        self.slots.get(slot).cloned()
     }
 
     pub(super) fn set(&mut self, slot: Slot, content: Option<Versions>) {
         match content {
-            Some(versions) => self.slots.put(slot, Cell::Holds(versions)),
+            Some(versions) => self.slots.put(slot, versions),
             None => self.slots.remove(&slot),
         }
     }

@@ -1,48 +1,28 @@
-//! The sorted slots of all engines. They share one type, since each search tree adds kilobytes of
-//! code to the page.
+//! Sorted slots, which every engine keeps with a value of its own for each.
 
 use alloc::collections::BTreeMap;
 use core::ops::Bound;
 
 use super::Slot;
 use crate::shared::Shared;
-use crate::versions::Versions;
-
-/// The entry of a slot.
-#[derive(Clone, Debug)]
-pub(super) enum Cell {
-    /// The slot has these versions.
-    Holds(Versions),
-    /// A buffered deletion: the slot is empty, whatever is stored.
-    Emptied,
-    /// The slot's newest record in the log begins here.
-    At(usize),
-}
-
-impl Cell {
-    pub(super) fn of(content: Option<Versions>) -> Cell {
-        content.map_or(Cell::Emptied, Cell::Holds)
-    }
-
-    pub(super) fn content(&self) -> Option<&Versions> {
-        match self {
-            Cell::Holds(versions) => Some(versions),
-            Cell::Emptied | Cell::At(_) => None,
-        }
-    }
-}
 
 /// Sorted slots. A clone shares them until one of the two changes.
-#[derive(Clone, Debug, Default)]
-pub(super) struct Tree(Shared<BTreeMap<Slot, Cell>>);
+#[derive(Clone, Debug)]
+pub(super) struct Tree<V>(Shared<BTreeMap<Slot, V>>);
 
-impl Tree {
-    pub(super) fn get(&self, slot: &Slot) -> Option<&Cell> {
+impl<V> Default for Tree<V> {
+    fn default() -> Self {
+        Tree(Shared::default())
+    }
+}
+
+impl<V: Clone> Tree<V> {
+    pub(super) fn get(&self, slot: &Slot) -> Option<&V> {
         self.0.get(slot)
     }
 
-    pub(super) fn put(&mut self, slot: Slot, cell: Cell) {
-        Shared::make_mut(&mut self.0).insert(slot, cell);
+    pub(super) fn put(&mut self, slot: Slot, value: V) {
+        Shared::make_mut(&mut self.0).insert(slot, value);
     }
 
     pub(super) fn remove(&mut self, slot: &Slot) {
@@ -52,7 +32,7 @@ impl Tree {
     pub(super) fn from<'a>(
         &'a self,
         from: Bound<&Slot>,
-    ) -> impl Iterator<Item = &'a Slot> + use<'a> {
+    ) -> impl Iterator<Item = &'a Slot> + use<'a, V> {
         self.0.range((from, Bound::Unbounded)).map(|(slot, _)| slot)
     }
 
@@ -60,7 +40,7 @@ impl Tree {
         self.0.len()
     }
 
-    pub(super) fn iter(&self) -> impl Iterator<Item = (&Slot, &Cell)> {
+    pub(super) fn iter(&self) -> impl Iterator<Item = (&Slot, &V)> {
         self.0.iter()
     }
 }

@@ -9,7 +9,6 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 use super::{Clocks, Dotted, NOTHING, Newest, Sibling, Version, Versions};
 use crate::clock::{CausalContext, Dot};
-use crate::collections::map;
 use crate::shared::Shared;
 
 /// What follows the values in the modes without a common context.
@@ -55,7 +54,7 @@ impl<'de> Deserialize<'de> for Versions {
                     if !values.iter().all(|(dot, _)| context.covers(dot)) {
                         return Err(strange());
                     }
-                    let siblings = map(values);
+                    let siblings = values.into_iter().collect();
                     return Ok(Versions::Dotted(Shared::new(Dotted { context, siblings })));
                 }
                 match parts.next_element()?.ok_or_else(missing)? {

@@ -7,7 +7,6 @@ use twox_hash::XxHash64;
 
 use super::{Hash, bytes, hash, read};
 use crate::clock::{Actor, CausalContext};
-use crate::collections::map;
 use crate::id::{Key, NodeId};
 use crate::shared::Shared;
 use crate::time::LocalTime;
@@ -120,7 +119,7 @@ impl ContextToken {
             Err(_) => (None, rest),
         };
         let times: Vec<(Actor, LocalTime)> = read(times).unwrap_or_default();
-        Some((Sealed { key, context: context.with_times(map(times)) }, fastest))
+        Some((Sealed { key, context: context.with_times(times.into_iter().collect()) }, fastest))
     }
 
     /// The encoded bytes.
@@ -172,8 +171,8 @@ mod tests {
     fn a_context_brings_the_times_of_a_vector_along() {
         let mut vector = VectorClock::default();
         vector.raise(dot(1, 1).actor, 4);
-        let times = map([(dot(1, 1).actor, LocalTime(7)), (dot(2, 1).actor, LocalTime(8))]);
-        let context = CausalContext::from(vector).with_times(times);
+        let times = [(dot(1, 1).actor, LocalTime(7)), (dot(2, 1).actor, LocalTime(8))];
+        let context = CausalContext::from(vector).with_times(times.into_iter().collect());
         assert_eq!(context.times().len(), 1, "of what is in the vector");
         for fastest in [None, Some(NodeId(3))] {
             let token = ContextToken::seal(&key("cart"), &context, fastest);

@@ -1,7 +1,7 @@
 //! What a sentence calls the versions of a key.
 
 use dynamo_analysis::letters::{Letters, is_own_label};
-use dynamo_core::collections::{Map, map};
+use dynamo_core::collections::Map;
 use dynamo_core::{Key, RequestId, Sibling, Value, Versions};
 use dynamo_sim::trace::{Access, Started};
 use dynamo_sim::{View, english};
@@ -73,7 +73,7 @@ impl<'a> Naming<'a> {
 /// The positions of some puts among all of a key, in one pass, because there can be hundreds of
 /// siblings. It starts with the newest, which are named most often.
 fn numbers(minted: &[RequestId], puts: &[RequestId]) -> Map<RequestId, Option<usize>> {
-    let mut numbers = map(puts.iter().map(|put| (*put, None)));
+    let mut numbers: Map<_, _> = puts.iter().map(|put| (*put, None)).collect();
     let mut left = numbers.len();
     for (index, put) in minted.iter().enumerate().rev() {
         if left == 0 {

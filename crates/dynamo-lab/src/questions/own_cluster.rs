@@ -1,6 +1,5 @@
 //! A built-in question about the user's cluster instead of its own.
 
-use dynamo_core::collections::map;
 use dynamo_core::ring::Layout;
 use dynamo_core::{Duration, NodeId, Strictness};
 use dynamo_sim::rate::Rate;
@@ -74,9 +73,9 @@ fn current(setup: &Setup, view: &View) -> Setup {
     }
     let numbered = || (1..).map(NodeId).zip(members);
     let has_zones = !setup.zones.is_empty();
-    setup.zones = map(numbered().filter(|_| has_zones).map(|(id, it)| (id, it.zone.clone())));
+    setup.zones = numbered().filter(|_| has_zones).map(|(id, it)| (id, it.zone.clone())).collect();
     setup.weights =
-        map(numbered().filter(|(_, it)| it.weight != 1).map(|(id, it)| (id, it.weight)));
+        numbered().filter(|(_, it)| it.weight != 1).map(|(id, it)| (id, it.weight)).collect();
     setup.layout.tokens.clear();
     setup.with_nodes(members.len() as u16)
 }

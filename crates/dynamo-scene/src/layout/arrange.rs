@@ -1,7 +1,7 @@
 //! Makes a [`Plan`]: places the nodes, then the clients, then the regions of a partition.
 
 use dynamo_analysis::overview::Mode;
-use dynamo_core::collections::{Map, map};
+use dynamo_core::collections::Map;
 use dynamo_sim::View;
 use dynamo_sim::reach::Sides;
 
@@ -37,7 +37,7 @@ impl Plan {
             half,
             rim,
             orbit,
-            nodes: map(seats.iter().map(|seat| (seat.node, spot(seat)))),
+            nodes: seats.iter().map(|seat| (seat.node, spot(seat))).collect(),
             order: seats.iter().map(|seat| (seat.angle, seat.node)).collect(),
             clients: Map::new(),
             sides: Sides::of(view),

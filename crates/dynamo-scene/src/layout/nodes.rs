@@ -13,7 +13,6 @@ use std::f64::consts::TAU;
 
 use dynamo_analysis::network;
 use dynamo_analysis::overview::Mode;
-use dynamo_core::collections::map;
 use dynamo_core::{NodeId, Ring, Strategy};
 use dynamo_sim::View;
 
@@ -301,8 +300,10 @@ pub(super) fn has_single_tokens(ring: &Ring) -> bool {
 }
 
 fn ascending(nodes: impl Iterator<Item = (f64, NodeId)>) -> Vec<(f64, NodeId)> {
-    let all = map(nodes.map(|(angle, node)| ((angle.to_bits(), node), ())));
-    all.keys().map(|(angle, node)| (f64::from_bits(*angle), *node)).collect()
+    let mut all: Vec<_> = nodes.collect();
+    all.sort_by(|(one, a), (other, b)| one.total_cmp(other).then(a.cmp(b)));
+    all.dedup();
+    all
 }
 
 /// The nodes at the tokens that they have, will have or had.
@@ -323,8 +324,8 @@ fn by_token(view: &View) -> Vec<(f64, NodeId)> {
 fn evenly(view: &View) -> Vec<(f64, NodeId)> {
     // Until the members have recorded a new node, it counts as part of the last zone.
     let last = view.ring.members().iter().map(|member| &member.zone).max();
-    let by_zone =
-        map(view.nodes.keys().map(|node| ((network::zone(view, *node).or(last), *node), ())));
+    let mut by_zone: Vec<NodeId> = view.nodes.keys().copied().collect();
+    by_zone.sort_by_key(|node| network::zone(view, *node).or(last));
     let angle = |index: usize| TAU * (index + 1) as f64 / by_zone.len() as f64;
-    by_zone.keys().enumerate().map(|(index, (_, node))| (angle(index), *node)).collect()
+    by_zone.iter().enumerate().map(|(index, node)| (angle(index), *node)).collect()
 }

@@ -222,7 +222,7 @@ pub(super) fn shares(ring: &Ring) -> Map<NodeId, String> {
         0 => "<1%".into(),
         percent => format!("{percent}%"),
     };
-    dynamo_core::collections::map(sweeps.iter().map(|(node, sweep)| (*node, percent(*sweep))))
+    sweeps.iter().map(|(node, sweep)| (*node, percent(*sweep))).collect()
 }
 
 fn token_title(owner: impl Display) -> String {

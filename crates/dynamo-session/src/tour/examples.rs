@@ -9,7 +9,6 @@
 //! would count as the user's own work.
 
 use dynamo_analysis::overview::Mode;
-use dynamo_core::wire;
 use dynamo_lessons::Tab;
 use dynamo_sim::{Script, Time};
 
@@ -215,12 +214,12 @@ pub(crate) fn of(script: &Script) -> Option<Example> {
 /// Whether an example had this comment before it was reworded. Saved copies still have it, and it
 /// is no text of the user's.
 pub(crate) fn is_former_comment(line: &str) -> bool {
-    // Hashes keep the old lines out of the download. A line that is only added needs none.
-    const FORMER: [u64; 2] = [
-        0x5a54_69a2_3a3d_36b2, // the-node-that-forgot
-        0xb36b_2d85_cb42_4cfd, // the-hint-that-came-home-twice
+    // A line that is only added needs no entry here.
+    const FORMER: [&str; 2] = [
+        "so the new write is not mistaken for the old one: they become siblings (paper 4.4).",
+        "delivers it again. Handoff is idempotent: nothing is lost and no sibling is created (paper 4.6).",
     ];
-    FORMER.contains(&wire::hash(line).0)
+    FORMER.contains(&line.trim_start_matches(['#', ' ']))
 }
 
 /// Whether the title is marked as the user's; see `Activity::mark_title`.

@@ -1,8 +1,8 @@
 //! The links of Lessons. A plain click stays on this page, and the browser handles any other.
 
 use dynamo_session::document::route::Route;
+use yew::prelude::*;
 
-use crate::kit::prelude::*;
 use crate::platform::location::{base, is_embedded};
 
 /// A link to a lesson, a chapter, an example, a term or a practice set.

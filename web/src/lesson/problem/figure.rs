@@ -6,8 +6,7 @@ use dynamo_core::NodeId;
 use dynamo_lessons::practice::{Figure, PracticeProblem, Solution};
 use dynamo_session::course::study::Study;
 use dynamo_session::session::Session;
-
-use crate::kit::prelude::*;
+use yew::prelude::*;
 
 /// The radius of the ring, in the units of the picture.
 const RADIUS: u32 = 116;

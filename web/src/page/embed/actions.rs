@@ -5,11 +5,11 @@ use std::rc::Rc;
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Action, Navigate, Select, Session};
 use dynamo_session::shown::Shown;
+use yew::prelude::*;
 
 use super::fit::is_exercise;
 use super::layout::{Layout, Situation};
 use crate::adapters::address;
-use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::page::regions;
 use crate::page::shell::region;

@@ -6,10 +6,10 @@ use std::rc::Rc;
 use dynamo_core::ClientId;
 use dynamo_session::host::figure::ScriptError;
 use dynamo_session::shown::Shown;
+use yew::prelude::*;
 
 use super::remote::Remote;
 use crate::kit::hooks::{REDUCED_MOTION, media_matches, use_intersection, use_media};
-use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::panels::merge;
 use crate::platform::location::parameter;

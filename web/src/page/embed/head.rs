@@ -3,8 +3,8 @@
 use std::rc::Rc;
 
 use dynamo_session::session::Session;
+use yew::prelude::*;
 
-use crate::kit::prelude::*;
 use crate::lesson::score::Credit;
 use crate::platform::frame::text_option;
 use crate::state::surface::Surface;

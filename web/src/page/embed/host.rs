@@ -11,9 +11,9 @@ use dynamo_sim::history::link::Link;
 use gloo_utils::{document, window};
 use wasm_bindgen::prelude::*;
 use web_sys::HtmlElement;
+use yew::prelude::*;
 
 use crate::kit::hooks::{find, use_size, use_window_event};
-use crate::kit::prelude::*;
 use crate::kit::scheduler;
 use crate::page::clicker;
 use crate::platform::frame::{field, number, tell, text_option, use_messages};

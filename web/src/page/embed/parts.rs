@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use dynamo_session::selection::panel::Panel;
 use dynamo_session::session::{Action, Playback, Session};
+use yew::prelude::*;
 
 use super::actions::{quiet_button, reset};
 use super::figure;
@@ -13,7 +14,6 @@ use super::layout::{Layout, Situation, Subject};
 use super::open_link::OpenLink;
 use super::remote::Remote;
 use crate::kit::anchored::Anchored;
-use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::lesson::feedback::feedback;
 use crate::lesson::problem;

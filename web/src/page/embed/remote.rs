@@ -11,11 +11,11 @@ use gloo_timers::callback::Timeout;
 use js_sys::Array;
 use wasm_bindgen::JsValue;
 use yew::functional::UseForceUpdateHandle;
+use yew::prelude::*;
 
 use super::replies;
 use crate::adapters::address;
 use crate::kit::hooks::{use_intersection, use_window_event};
-use crate::kit::prelude::*;
 use crate::page::ring::Power;
 use crate::platform::frame::{field, use_messages};
 use crate::platform::location::{Form, hash};

@@ -6,10 +6,10 @@ use dynamo_lessons::Tab;
 use dynamo_session::selection::panel::Panel;
 use dynamo_session::session::{Layer, Session};
 use dynamo_session::shown::Shown;
+use yew::prelude::*;
 
 use super::layout::Layout;
 use crate::kit::pane::pane;
-use crate::kit::prelude::*;
 use crate::lesson::feedback::feedback;
 use crate::lesson::{problem, slide};
 use crate::page::desk::{desk, totals};

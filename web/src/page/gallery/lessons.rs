@@ -4,13 +4,13 @@ use dynamo_session::course::progress::{Progress, lessons};
 use dynamo_session::course::topics::topics;
 use dynamo_session::document::route;
 use dynamo_session::tour::chapter::Chapter;
+use yew::prelude::*;
 
 use super::reset::use_reset_button;
 use super::search::use_search;
 use super::topic::Cards;
 use super::work::{CREATE, create_lesson};
 use crate::kit::hooks::use_window_event;
-use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::lesson::onward;
 use crate::platform::{location, manual, progress};

@@ -2,9 +2,9 @@
 
 use dynamo_session::shown::cover;
 use gloo_timers::callback::Timeout;
+use yew::prelude::*;
 
 use crate::kit::hooks::use_intersection;
-use crate::kit::prelude::*;
 use crate::stage::still::Still;
 
 #[derive(PartialEq, Properties)]

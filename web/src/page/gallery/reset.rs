@@ -1,10 +1,10 @@
 //! The question before the reader's progress is erased.
 
 use dynamo_session::session::Action;
+use yew::prelude::*;
 
 use crate::kit::dialog::Dialog;
 use crate::kit::hooks::use_window_event;
-use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::platform::progress;
 use crate::state::dialogs::Open;

@@ -8,11 +8,11 @@ use dynamo_session::course::search::{self, Correction, Entry, Found, Index};
 use dynamo_sim::english;
 use itertools::Itertools;
 use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
 
 use crate::adapters::article;
 use crate::kit::fields::on_type;
 use crate::kit::hooks::focus_first;
-use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::platform::manual;
 use crate::state::store::use_dispatch;

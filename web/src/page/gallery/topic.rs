@@ -13,9 +13,9 @@ use dynamo_session::tour::chapter::Chapter;
 use dynamo_session::tour::examples::Example;
 use dynamo_sim::english;
 use itertools::Itertools;
+use yew::prelude::*;
 
 use super::picture::Picture;
-use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::lesson::onward::{self, Link};
 use crate::platform::manual;

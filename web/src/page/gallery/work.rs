@@ -5,11 +5,11 @@ use dynamo_session::storage::library::{DocumentKind, DocumentStatus, Listed};
 use dynamo_session::storage::workspace::Workspace;
 use dynamo_session::trace::shared::without_waiting;
 use dynamo_sim::english;
+use yew::prelude::*;
 
 use crate::adapters::{files, library, upkeep};
 use crate::kit::anchored::Anchored;
 use crate::kit::hooks::use_window_event;
-use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::platform::{date, presentation};
 use crate::state::dialogs::Open;

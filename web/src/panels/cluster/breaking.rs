@@ -14,13 +14,13 @@ use dynamo_session::status::ClusterStatus;
 use dynamo_sim::script::Workload;
 use dynamo_sim::{Command, english};
 use gloo_timers::callback::Timeout;
+use yew::prelude::*;
 
 use super::new_cluster::NewCluster;
 use super::offer::{Offer, Press};
 use super::{ClusterProps, Part, group};
 use crate::kit::hooks::{find, focus_first};
 use crate::kit::pane::reveal_start;
-use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::panels::bar::FaultButton;
 use crate::panels::status::{Place, StatusPanel};

@@ -3,10 +3,10 @@
 use dynamo_lab::data_centres::{DEFAULT_DELAY, DataCentres};
 use dynamo_session::session::Navigate;
 use dynamo_session::tour::chapter::free_play;
+use yew::prelude::*;
 
 use crate::kit::dialog::Dialog;
 use crate::kit::fields::NumberChoice;
-use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::kit::text::length;
 use crate::state::dialogs::Open;

@@ -7,8 +7,8 @@ use dynamo_session::commands::presets::Preset;
 use dynamo_session::session::{Action, UserInput};
 use dynamo_session::shown::Shown;
 use dynamo_sim::Command;
+use yew::prelude::*;
 
-use crate::kit::prelude::*;
 use crate::panels::merge::CreateConflict;
 use crate::state::store::Dispatch;
 

@@ -12,10 +12,10 @@ use dynamo_session::session::{Action, Replaying, Select};
 use dynamo_session::shown::Shown;
 use dynamo_sim::Command;
 use dynamo_sim::script::Setting;
+use yew::prelude::*;
 
 use super::group;
 use crate::kit::fields::{NumberChoice, switch};
-use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::parts::quorum_mode::QuorumMode;
 use crate::state::store::Dispatch;

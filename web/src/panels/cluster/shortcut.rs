@@ -2,10 +2,10 @@
 
 use dynamo_core::quorum::Quorum;
 use dynamo_session::shown::Shown;
+use yew::prelude::*;
 
 use super::settings::Settings;
 use crate::kit::icons::Icon;
-use crate::kit::prelude::*;
 use crate::state::store::Dispatch;
 
 /// A button that shows the three numbers, and exchanges the fields for the [`quorum_row`].

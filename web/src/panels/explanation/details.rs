@@ -13,8 +13,8 @@ use dynamo_sim::Moment;
 use dynamo_sim::script::NOT_FOUND_LABEL;
 use dynamo_sim::trace::Access;
 use dynamo_sim::view::RequestView;
+use yew::prelude::*;
 
-use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::kit::text::fact;
 use crate::panels::inspector::operations::values;

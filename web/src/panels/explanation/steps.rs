@@ -95,7 +95,6 @@ fn line(line: &WhyLine) -> Html {
     span("", line.0.iter().map(part).collect())
 }
 
-#[inline(never)]
 fn span(class: &'static str, content: Html) -> Html {
     html! { <span {class}>{ content }</span> }
 }

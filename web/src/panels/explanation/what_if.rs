@@ -11,8 +11,8 @@ use dynamo_session::session::{OfferSearch, Replaying};
 use dynamo_session::shown::Shown;
 use dynamo_session::trace::asked;
 use gloo_timers::callback::Timeout;
+use yew::prelude::*;
 
-use crate::kit::prelude::*;
 use crate::kit::slices::work_for_slice;
 use crate::kit::tag;
 use crate::parts::choices::Choices;

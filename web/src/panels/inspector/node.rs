@@ -13,10 +13,10 @@ use dynamo_session::shown::Shown;
 use dynamo_session::shown::node::{timers, waits};
 use dynamo_sim::english;
 use dynamo_sim::view::NodeView;
+use yew::prelude::*;
 
 use super::layout::{facts, list, section, title};
 use crate::kit::pager::{Pager, use_pager};
-use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::kit::text::fact;
 use crate::parts::phrase;

@@ -7,9 +7,9 @@ use dynamo_scene::chart::{HEIGHT, series_items};
 use dynamo_scene::shape::{Item, Point, number};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
+use yew::prelude::*;
 
 use super::open::open;
-use crate::kit::prelude::*;
 use crate::kit::shapes::element;
 use crate::state::store::Dispatch;
 

@@ -12,8 +12,7 @@ use gloo_utils::{document, window};
 use js_sys::{Array, Date, Uint8Array};
 use wasm_bindgen::prelude::*;
 use web_sys::{MessageEvent, Worker};
-
-use crate::kit::prelude::*;
+use yew::prelude::*;
 
 /// Events between two looks at the clock.
 const SLICE_EVENTS: u32 = 4_000;

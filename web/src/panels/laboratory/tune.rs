@@ -13,13 +13,13 @@ use dynamo_lab::study::Sweep;
 use dynamo_lab::tune::{Configuration, Depth, Inputs, TuneInput, Tuning};
 use dynamo_session::shown::Shown;
 use dynamo_sim::script::half_width;
+use yew::prelude::*;
 
 use super::phase::Phase;
 use super::runner::use_runner;
 use crate::kit::dialog::focus;
 use crate::kit::fields::on_submit;
 use crate::kit::hooks::use_window_event;
-use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::panels::laboratory::phase::{ADD_RUNS, STOPPED, based_on};
 use crate::platform::{clipboard, location};

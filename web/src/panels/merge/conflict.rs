@@ -5,10 +5,10 @@ use dynamo_merge::value_too_long;
 use dynamo_session::commands::conflict::conflicting_values;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::session::{Action, UserInput};
+use yew::prelude::*;
 
 use crate::kit::dialog::Dialog;
 use crate::kit::fields::{Field, on_submit, on_type};
-use crate::kit::prelude::*;
 use crate::state::dialogs::{Open, Proposal};
 use crate::state::store::{Dispatch, use_dispatch};
 use crate::words::CREATE_A_CONFLICT;

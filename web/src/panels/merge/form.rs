@@ -14,6 +14,7 @@ use dynamo_session::shown::Shown;
 use dynamo_session::words::text;
 use dynamo_sim::english;
 use itertools::Itertools;
+use yew::prelude::*;
 
 use super::cards::Cards;
 use super::layout::Layout;
@@ -25,7 +26,6 @@ use crate::kit::fields::{on_submit, switch};
 use crate::kit::hooks::{focus_first, use_size};
 use crate::kit::pager::use_pager;
 use crate::kit::pane::rewind;
-use crate::kit::prelude::*;
 use crate::kit::tag::button;
 use crate::parts::{Chip, Term};
 use crate::state::store::use_dispatch;

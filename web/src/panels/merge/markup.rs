@@ -9,17 +9,14 @@ const LONGEST_PLAIN: usize = 24;
 /// Each break after a comma is an element, so a text with more commas wraps at any character.
 const MOST_BREAKS: usize = 64;
 
-#[inline(never)]
 pub(crate) fn span(class: &'static str, content: Html) -> Html {
     html! { <span {class}>{ content }</span> }
 }
 
-#[inline(never)]
 pub(crate) fn div(class: &'static str, hue: Option<&'static str>, content: Vec<Html>) -> Html {
     html! { <div class={classes!(class, hue)}>{ all(content) }</div> }
 }
 
-#[inline(never)]
 pub(crate) fn all(content: Vec<Html>) -> Html {
     content.into_iter().collect()
 }

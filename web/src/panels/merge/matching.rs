@@ -3,10 +3,10 @@
 use dynamo_merge::json::Matching;
 use dynamo_merge::{Content, List};
 use dynamo_session::words::text;
+use yew::prelude::*;
 
 use super::markup::span;
 use crate::kit::fields::use_select;
-use crate::kit::prelude::*;
 
 /// The props of [`MatchingField`].
 #[derive(PartialEq, Properties)]

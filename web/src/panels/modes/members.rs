@@ -5,9 +5,9 @@ use dynamo_core::{Key, NodeId};
 use dynamo_session::commands::offers::removable;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::shown::Shown;
+use yew::prelude::*;
 
 use super::Place;
-use crate::kit::prelude::*;
 use crate::panels::cluster::offer::{Offer, Press};
 use crate::state::store::Dispatch;
 

@@ -4,10 +4,10 @@ use dynamo_core::Key;
 use dynamo_session::commands::merkle::{Experiment, MerkleStep, too_many_tokens};
 use dynamo_session::session::{Action, UserInput};
 use dynamo_session::shown::Shown;
+use yew::prelude::*;
 
 use super::Place;
 use crate::kit::fields::switch;
-use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::panels::cluster::offer::{Offer, Press};
 use crate::state::store::Dispatch;

@@ -7,10 +7,10 @@ use dynamo_session::commands::offers::{obstacle, requested_strategy};
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::session::Action;
 use dynamo_session::shown::Shown;
+use yew::prelude::*;
 
 use super::members::chosen;
 use crate::kit::fields::NumberChoice;
-use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::panels::cluster::group;
 use crate::panels::cluster::settings::Replicas;

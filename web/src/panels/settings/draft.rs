@@ -7,8 +7,7 @@ use dynamo_session::commands::settings::{PARTITIONING, Values, repartition};
 use dynamo_session::commands::what_if::WhatIf;
 use dynamo_sim::script::{SETTINGS, SettingSpec, half_width};
 use dynamo_sim::{Command, Setup};
-
-use crate::kit::prelude::*;
+use yew::prelude::*;
 
 /// The settings that are being edited.
 #[derive(Clone)]

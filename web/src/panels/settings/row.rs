@@ -2,11 +2,11 @@
 
 use dynamo_session::commands::settings::help;
 use dynamo_sim::script::SettingSpec;
+use yew::prelude::*;
 
 use super::draft::Draft;
 use crate::kit::fields::{Field, on_type, use_select};
 use crate::kit::icons::Icon;
-use crate::kit::prelude::*;
 use crate::words::labels;
 
 /// The most characters that fit a narrow control, such as `500ms`.

@@ -3,13 +3,13 @@
 use dynamo_session::selection::topic::Topic;
 use dynamo_session::session::Author;
 use gloo_timers::callback::Timeout;
+use yew::prelude::*;
 
 use super::choices::choices;
 use super::copy::{Copied, line};
 use super::remembered;
 use crate::adapters::embed_code::{Embedding, Kind, Options};
 use crate::kit::fields::{Choice, Field, typed};
-use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::platform::{frame, location};
 use crate::state::dialogs::EmbedTexts;

@@ -1,9 +1,9 @@
 //! The checkboxes of Share's builder: the controls of a widget, and the view beside its ring.
 
 use dynamo_session::selection::topic::Topic;
+use yew::prelude::*;
 
 use crate::adapters::embed_code::{Embedding, Options};
-use crate::kit::prelude::*;
 use crate::platform::controls::Control;
 
 /// The controls that a mode has, with those of its first experiment in front.

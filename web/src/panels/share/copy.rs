@@ -1,8 +1,8 @@
 //! A field with a button that copies its text.
 
 use web_sys::HtmlInputElement;
+use yew::prelude::*;
 
-use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::platform::clipboard;
 use crate::words::NOT_COPIED;

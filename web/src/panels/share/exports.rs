@@ -1,9 +1,10 @@
 //! The files that Share saves: a lesson's packages, and the document.
 
+use yew::prelude::*;
+
 use super::subject::{LessonFile, Subject};
 use crate::adapters::files;
 use crate::adapters::package::Package;
-use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::state::store::Dispatch;
 use crate::words::SAVE_AS_A_FILE;

@@ -3,12 +3,12 @@
 use dynamo_session::address::left_out;
 use dynamo_session::document::route::Route;
 use dynamo_session::session::Session;
+use yew::prelude::*;
 
 use super::copy::{Copied, line};
 use super::subject::Subject;
 use super::{LINK, exports, local};
 use crate::kit::fields::switch;
-use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::state::store::Dispatch;
 

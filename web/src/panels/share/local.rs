@@ -1,7 +1,8 @@
 //! The warning in a page that was opened from a disk, whose links nobody else can follow.
 
+use yew::prelude::*;
+
 use crate::adapters::files::is_from_disk;
-use crate::kit::prelude::*;
 use crate::kit::tag;
 
 /// The warning, with a button that saves a file which works elsewhere.

@@ -3,11 +3,11 @@
 use std::cell::RefCell;
 
 use dynamo_sim::sliced::{Phase, Task};
+use yew::prelude::*;
 
 use super::ShareProps;
 use crate::adapters::address;
 use crate::adapters::pictures::{EXPORTS, Export, take_along};
-use crate::kit::prelude::*;
 use crate::kit::slices::{use_slices, work_for_slice};
 use crate::kit::tag;
 use crate::platform::location::Form;

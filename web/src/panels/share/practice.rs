@@ -5,6 +5,7 @@ use std::rc::Rc;
 use dynamo_session::address::practice_link;
 use dynamo_session::course::hand_in;
 use dynamo_session::course::task::Practice;
+use yew::prelude::*;
 
 use super::builder::Builder;
 use super::copy::line;
@@ -15,7 +16,6 @@ use crate::adapters::embed_code::{Embedding, Kind};
 use crate::adapters::package::Package;
 use crate::kit::dialog::Dialog;
 use crate::kit::fields::switch;
-use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::parts::withheld;
 use crate::platform::location::Form;

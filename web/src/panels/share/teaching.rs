@@ -2,8 +2,8 @@
 
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Interruption, Origin, Session};
+use yew::prelude::*;
 
-use crate::kit::prelude::*;
 use crate::kit::tag;
 
 /// How a teacher without a learning platform gets results, and the code that those must have.

@@ -1,9 +1,9 @@
 //! How many whole sentences fit into the status.
 
 use web_sys::Element;
+use yew::prelude::*;
 
 use crate::kit::hooks::use_size;
-use crate::kit::prelude::*;
 
 /// That number, which is at least 1, and the invisible copy of all sentences that measures it.
 #[hook]

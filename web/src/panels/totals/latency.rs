@@ -3,8 +3,7 @@
 use dynamo_check::audit::health::ClientOutcome;
 use dynamo_lab::health::{Interval, Timeline};
 use dynamo_lab::picture::time;
-
-use crate::kit::prelude::*;
+use yew::prelude::*;
 
 /// One run has a row for each kind of request. Two runs have a table for each kind, so that the
 /// figures to compare are above each other.

@@ -7,9 +7,9 @@ use dynamo_lab::health::period::Period;
 use dynamo_session::session::Select;
 use dynamo_session::shown::health::Report;
 use dynamo_sim::Time;
+use yew::prelude::*;
 
 use crate::kit::fields::use_select;
-use crate::kit::prelude::*;
 use crate::kit::text::length;
 use crate::state::store::use_dispatch;
 

@@ -5,10 +5,10 @@ use dynamo_core::quorum::Quorum;
 use dynamo_session::commands::forms::{OperationErrors, OperationForm, PutOptions};
 use dynamo_session::session::{Action, Merge};
 use dynamo_sim::View;
+use yew::prelude::*;
 
 use super::{FormState, change};
 use crate::kit::fields::{Field, on_choose, on_type};
-use crate::kit::prelude::*;
 use crate::state::store::use_dispatch;
 
 /// Each node with its name in the list.

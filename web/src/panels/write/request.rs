@@ -1,6 +1,7 @@
 //! The fields and buttons of a request.
 
 use dynamo_session::commands::forms::Verb;
+use yew::prelude::*;
 
 use super::Piece;
 use super::state::RequestState;
@@ -8,7 +9,6 @@ use super::target::Target;
 use super::value::ValueField;
 use crate::kit::fields::{Field, on_enter, on_type};
 use crate::kit::hooks::find;
-use crate::kit::prelude::*;
 use crate::kit::tag;
 
 #[derive(Clone, PartialEq, Properties)]

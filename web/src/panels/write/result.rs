@@ -6,9 +6,9 @@ use dynamo_core::ClientId;
 use dynamo_session::commands::forms::{OperationForm, Verb};
 use dynamo_session::shown::Shown;
 use dynamo_sim::trace::Ended;
+use yew::prelude::*;
 
 use super::state::RequestState;
-use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::panels::answer::Answer;
 use crate::panels::dropped::Dropped;

@@ -10,6 +10,7 @@ use dynamo_session::session::{Action, Select, Session, UserInput};
 use dynamo_session::shown::Shown;
 use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::trace::loads::FIRST_WORKLOAD_KEY;
+use yew::prelude::*;
 
 use super::FormState;
 use super::options::use_for_merge;
@@ -17,7 +18,6 @@ use super::submission::{Draft, Submission};
 use super::target::Known;
 use super::value::{ValueField, use_value};
 use crate::kit::hooks::{find, focus_first};
-use crate::kit::prelude::*;
 use crate::state::store::use_dispatch;
 
 /// What the user has entered, and the callbacks that act on it.

@@ -6,11 +6,11 @@ use dynamo_core::{ClientId, Key};
 use dynamo_session::session::Select;
 use dynamo_session::trace::index::clients;
 use dynamo_session::trace::shared::SharedRun;
+use yew::prelude::*;
 
 use super::{FormState, Piece, change};
 use crate::kit::fields::{Field, on_type, use_select};
 use crate::kit::hooks::{find, use_media};
-use crate::kit::prelude::*;
 use crate::state::store::use_dispatch;
 
 /// With more clients than this, they are chosen from a list.

@@ -4,9 +4,9 @@ use dynamo_core::{ClientId, Key};
 use dynamo_session::commands::forms::Verb;
 use dynamo_session::commands::proposal;
 use dynamo_session::shown::Shown;
+use yew::prelude::*;
 
 use crate::kit::hooks::find;
-use crate::kit::prelude::*;
 
 /// The state of the field.
 #[derive(Clone, PartialEq)]

@@ -5,11 +5,11 @@ use js_sys::{Array, Function, Reflect};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{Element, IntersectionObserver};
+use yew::prelude::*;
 
 use crate::kit::hooks::find;
 use crate::kit::icons::Icon;
 use crate::kit::pane::{hidden_below, page_down_to};
-use crate::kit::prelude::*;
 use crate::platform::frame::{field, object};
 
 /// With no more than this below the edge, every letter is still visible; in pixels.

@@ -5,8 +5,7 @@ use std::rc::Rc;
 use dynamo_session::course::outline::Outline;
 use dynamo_session::shown::exercise;
 use dynamo_session::trace::shared::SharedRun;
-
-use crate::kit::prelude::*;
+use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct ControlsProps {

@@ -7,9 +7,9 @@ use dynamo_explain::claims::Fragment;
 use dynamo_lessons::trials::Trial;
 use dynamo_session::course::outline::Outline;
 use dynamo_session::trace::shared::SharedRun;
+use yew::prelude::*;
 
 use crate::kit::fields::use_select;
-use crate::kit::prelude::*;
 use crate::kit::slices::use_slices;
 use crate::kit::tag;
 

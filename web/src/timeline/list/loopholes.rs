@@ -8,8 +8,8 @@ use dynamo_session::course::study::Study;
 use dynamo_session::course::task::GradedKind;
 use dynamo_session::shown::exercise::lazy::LazyStudent;
 use dynamo_session::trace::shared::SharedRun;
+use yew::prelude::*;
 
-use crate::kit::prelude::*;
 use crate::kit::slices::use_slices;
 
 #[derive(PartialEq, Properties)]

@@ -1,12 +1,12 @@
 //! The form behind the Traffic switch: a steady mix of reads, writes and deletes.
 
 use crate::kit::fields::{Field, on_submit, on_type};
-use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::state::store::use_dispatch;
 use dynamo_session::session::{Action, Select, UserInput};
 use dynamo_sim::Command;
 use dynamo_sim::script::{Workload, half_width};
+use yew::prelude::*;
 
 use crate::kit::hooks::find;
 use crate::words::LOAD_FIELDS;

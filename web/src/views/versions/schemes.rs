@@ -11,10 +11,10 @@ use dynamo_session::words::text;
 use dynamo_sim::trace::{Ended, Trace};
 use dynamo_sim::{Moment, View};
 use itertools::Itertools;
+use yew::prelude::*;
 
 use super::graph::Graph;
 use crate::kit::fields::use_select;
-use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::kit::text::value;
 use crate::words::not_written;

@@ -6,10 +6,10 @@ use dynamo_core::clock::Actor;
 use dynamo_explain::phrases::clocks::clock_text;
 use dynamo_lessons::typed_clock;
 use itertools::Itertools;
+use yew::prelude::*;
 
 use super::comparison::comparison;
 use crate::kit::fields::{Field, on_type};
-use crate::kit::prelude::*;
 
 /// The ID, the label and the placeholder of each field.
 const FIELDS: [(&str, &str, &str); 2] =

@@ -5,7 +5,6 @@ use dynamo_core::{Config, Duration, Fact, Key, NodeId, Store, Timer};
 use dynamo_sim::trace::EventId;
 use dynamo_sim::{Command, Finding, Time, TraceEvent};
 
-use crate::by_request::insert_all;
 use crate::causes::NOW;
 use crate::check::property::Step;
 
@@ -41,7 +40,8 @@ impl Handoff {
         }
         let node = match step.record.event {
             TraceEvent::Noted { node, fact: Fact::HintSent { .. } } => {
-                return insert_all(&mut self.offered, [(node, now)]);
+                self.offered.insert(node, now);
+                return;
             }
             TraceEvent::Noted { node, fact: Fact::BackgroundThrottled { .. } } => {
                 self.throttled.entry(node).or_default();
@@ -52,7 +52,10 @@ impl Handoff {
                 let has_few =
                     cluster.setup().config.background_slices < Config::default().background_slices;
                 let is_throttled = has_few || self.throttled.contains_key(&node);
-                return insert_all(&mut self.throttled, is_throttled.then_some((node, Some(now))));
+                if is_throttled {
+                    self.throttled.insert(node, Some(now));
+                }
+                return;
             }
             TraceEvent::TimerFired { node, timer: Timer::HintScan } if !self.hints.is_empty() => {
                 node

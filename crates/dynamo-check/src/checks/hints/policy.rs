@@ -10,7 +10,6 @@ use dynamo_core::{Duration, Endpoint, Fact, NodeId, RequestId, Store, Strictness
 use dynamo_sim::machine::MachineFault;
 use dynamo_sim::{Command, Finding, Time, TraceEvent};
 
-use crate::by_request::insert_all;
 use crate::causes::NOW;
 use crate::check::Named;
 use crate::check::property::Step;
@@ -46,11 +45,13 @@ impl Policy {
         while let Some(write) = self.writes.pop_front_if(|it| it.deadline < now) {
             write.judge(step);
         }
-        insert_all(&mut self.restarted, known.new_membership.map(|it| (Some(it), now)));
+        if let Some(node) = known.new_membership {
+            self.restarted.insert(Some(node), now);
+        }
         match &step.record.event {
             TraceEvent::CommandApplied { command, .. } => match *command {
                 Command::Set(_) | Command::RestartZone(_) => {
-                    insert_all(&mut self.restarted, [(None, now)])
+                    self.restarted.insert(None, now);
                 }
                 Command::Restart(node) | Command::Machine(node, MachineFault::Resume) => {
                     self.restarted.insert(Some(node), now);
@@ -58,8 +59,9 @@ impl Policy {
                 _ => {}
             },
             TraceEvent::MessageArrived { .. } if config.max_hint_window.is_some() => {
-                let name = known.io.landed.as_ref().map(|it| &it.name);
-                insert_all(&mut self.heard, name.map(|it| ((it.to, it.from), now)));
+                if let Some(message) = &known.io.landed {
+                    self.heard.insert((message.name.to, message.name.from), now);
+                }
             }
             &TraceEvent::Noted {
                 node: by,

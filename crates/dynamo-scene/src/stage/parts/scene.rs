@@ -218,7 +218,7 @@ impl<'a> Scene<'a> {
         siblings: impl Iterator<Item = &'v dynamo_core::Sibling>,
     ) -> Vec<Chip> {
         let numbered = siblings.map(|it| ((self.letters.index(it.request), it.request), it));
-        let ordered = dynamo_core::collections::map(numbered);
+        let ordered: std::collections::BTreeMap<_, _> = numbered.collect();
         ordered.values().map(|it| self.chip(it.request, it.value.as_ref())).collect()
     }
 

@@ -1,7 +1,7 @@
 //! Who can reach whom: the shaded sides of a partition, and single blocked links.
 
 use dynamo_core::Endpoint;
-use dynamo_core::collections::map;
+use dynamo_core::collections::Map;
 use dynamo_explain::phrases::descriptions::side_label;
 use dynamo_explain::phrases::{Names, tooltips};
 
@@ -82,7 +82,8 @@ pub(in crate::stage) fn blocked<'a>(
 ) -> impl Iterator<Item = (Endpoint, Endpoint)> + 'a {
     let (view, plan) = (scene.view, scene.plan);
     let clients = plan.clients.iter().filter(|_| !view.links.cuts.is_empty());
-    let reached = map(clients.map(|(it, _)| (*it, plan.sides.reached_by(view, *it))));
+    let reached: Map<_, _> =
+        clients.map(|(it, _)| (*it, plan.sides.reached_by(view, *it))).collect();
     view.links.cuts.iter().filter(move |pair| match *pair {
         (Endpoint::Node(a), Endpoint::Node(b)) => plan.sides.side(a) == plan.sides.side(b),
         (Endpoint::Client(client), Endpoint::Node(node))

@@ -9,7 +9,7 @@ use dynamo_analysis::pick::Pick;
 use dynamo_analysis::preference::Choice;
 use dynamo_analysis::replicas;
 use dynamo_analysis::requests::trail::{Hop, Trail};
-use dynamo_core::collections::{Map, Set, map};
+use dynamo_core::collections::{Map, Set};
 use dynamo_core::storage::EngineKind;
 use dynamo_core::{Change, Endpoint, Key, Message, NodeId, Slot, Store, Versioning};
 use dynamo_explain::phrases::beliefs::said;
@@ -74,7 +74,7 @@ fn shares(scene: &Scene<'_>) -> Map<NodeId, String> {
             let token = |node: NodeId| ring.marks_of(node).chain(next.marks_of(node)).next();
             let position =
                 |node: &NodeId| Some((*node, ring::tokens::short(ring.number(token(*node)?)?)));
-            map(scene.view.nodes.keys().filter_map(position))
+            scene.view.nodes.keys().filter_map(position).collect()
         }
     }
 }

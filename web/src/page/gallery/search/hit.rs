@@ -7,8 +7,8 @@ use dynamo_session::document::route::Route;
 use dynamo_session::session::Navigate;
 use dynamo_session::words::slug;
 use dynamo_sim::english;
+use yew::prelude::*;
 
-use crate::kit::prelude::*;
 use crate::lesson::onward::{self, Link};
 use crate::platform::{manual, random};
 use crate::state::store::Dispatch;

@@ -5,8 +5,8 @@ use dynamo_session::commands::node_menu::{Item, items};
 use dynamo_session::course::study::Study;
 use dynamo_session::shown::Shown;
 use dynamo_sim::Command;
+use yew::prelude::*;
 
-use crate::kit::prelude::*;
 use crate::parts::{act_button, process_button};
 use crate::state::store::Dispatch;
 

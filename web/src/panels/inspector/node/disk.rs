@@ -6,9 +6,9 @@ use dynamo_session::shown::Shown;
 use dynamo_session::shown::phrase::{Detail, Phrase};
 use dynamo_sim::view::NodeView;
 use dynamo_sim::{Command, english};
+use yew::prelude::*;
 
 use crate::kit::pager::Pager;
-use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::panels::inspector::layout;
 use crate::parts::{act_button, hint, key, phrase, versions};

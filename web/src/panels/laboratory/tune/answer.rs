@@ -4,10 +4,10 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use dynamo_lab::tune::{Advice, Configuration, Inputs, Pick, Role, Tone, Tuning};
+use yew::prelude::*;
 
 use super::candidates::Candidates;
 use super::table::table;
-use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::panels::laboratory::open::{Opener, open};
 use crate::state::store::use_dispatch;

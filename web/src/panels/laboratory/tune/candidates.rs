@@ -1,9 +1,9 @@
 //! "Choose N, R and W": the controls that add and remove the user's own candidates.
 
 use dynamo_lab::tune::{Configuration, Inputs};
+use yew::prelude::*;
 
 use crate::kit::fields::{Choice, NumberChoice};
-use crate::kit::prelude::*;
 use crate::kit::tag;
 
 /// The name of each quorum in a candidate, and its label. The last needs several data centres.

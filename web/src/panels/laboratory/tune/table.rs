@@ -2,8 +2,8 @@
 
 use dynamo_lab::tune::{Figure, Figures, Rating, Row, TuneInput, Tuning};
 use itertools::Itertools;
+use yew::prelude::*;
 
-use crate::kit::prelude::*;
 use crate::panels::laboratory::open::Opener;
 
 /// The columns before the figures.
