@@ -6,22 +6,13 @@ use crate::result::CellResult;
 
 /// Rows as CSV, quoted as in RFC 4180. No field becomes a formula.
 pub fn document(rows: &[Vec<String>]) -> String {
-    let line = |row: &Vec<String>| {
-        let fields: Vec<String> = row.iter().map(|field| quoted(without_formulas(field))).collect();
-        fields.join(",") + "\n"
-    };
-    rows.iter().map(line).collect()
-}
-
-// The writers of `csv` and `csv-core` include a parser of numbers, which would be 17 KB of the page.
-fn quoted(field: String) -> String {
-    let writer = csv_core::Writer::new();
-    if !field.bytes().any(|byte| writer.is_special_byte(byte)) {
-        return field;
+    let mut writer = csv::Writer::from_writer(Vec::new());
+    for row in rows {
+        let fields = row.iter().map(|field| without_formulas(field));
+        writer.write_record(fields).expect("all rows have the same length");
     }
-    let mut escaped = vec![0; 2 * field.len()];
-    let (_, _, length) = csv_core::quote(field.as_bytes(), &mut escaped, b'"', b'"', true);
-    format!("\"{}\"", String::from_utf8_lossy(&escaped[..length]))
+    let bytes = writer.into_inner().expect("writing to memory cannot fail");
+    String::from_utf8(bytes).expect("the fields are text")
 }
 
 /// Puts an apostrophe before each sign that would start a formula. Spreadsheets in some locales
