@@ -17,6 +17,9 @@ pub enum Unmet {
 impl std::fmt::Display for Unmet {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         match self {
+            Unmet::NoSuchCheck(name) if name == Expectation::REJECTED => {
+                write!(f, "{name} needs a number of commands, as in {name}=1")
+            }
             Unmet::NoSuchCheck(name) => {
                 write!(f, "there is no check {name}; ")?;
                 match nearest(name, NAMES) {
@@ -31,10 +34,11 @@ impl std::fmt::Display for Unmet {
     }
 }
 
-/// Compares what a script expects with what was found at its end.
+/// Compares what a script expects with what was found at its end. `rejected=N` is about
+/// commands and not about a finding, so it is left to the caller.
 pub fn unmet(script: &Script, found: &[Finding]) -> Vec<Unmet> {
     let mut unmet = Vec::new();
-    for expectation in &script.expect {
+    for expectation in script.expect.iter().filter(|it| it.permitted_rejections().is_none()) {
         match found.iter().find(|finding| finding.check == expectation.check) {
             None => unmet.push(Unmet::NoSuchCheck(expectation.check.clone())),
             Some(finding) if finding.status.name() != expectation.status => {

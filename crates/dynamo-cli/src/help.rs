@@ -38,9 +38,11 @@ and commands run 3s apart, unless you say otherwise:
 
 `dynamo commands` and `dynamo settings` list the rest.
 
-Exit codes: 0 if all checks pass, 1 if a check is violated or an `expect` line is not met, 2 if the
-arguments or the script are invalid or a command names a node or zone that does not exist, 3 if a run
-was truncated by a limit of the simulator."#;
+With `expect`, every command must run; `expect rejected=2` permits two that are rejected or never run.
+
+Exit codes: 0 if no check is violated, 1 if one is or an `expect` line is not met, 2 if the arguments
+or the script are invalid or a command names a node or zone that does not exist, 3 if a run was
+truncated by a limit of the simulator."#;
 
 pub const STORY: &str = "\
 A line has the time, the name of a step and what happens. A, B, C are the versions of a key, as on

@@ -47,6 +47,7 @@ mod sweep;
 mod table;
 mod timeline;
 mod tune;
+mod unapplied;
 
 /// Simulates Amazon's Dynamo (SOSP 2007): runs, checks and measures scripts.
 #[derive(Parser)]

@@ -16,7 +16,7 @@ use dynamo_sim::{Finding, Moment, Run, Status, TraceEvent};
 use serde_json::{Value, json};
 
 use crate::table::latencies;
-use crate::{Outcome, RunArguments, Source, Verdict, print};
+use crate::{Outcome, RunArguments, Source, Verdict, print, unapplied};
 
 pub fn run(arguments: &RunArguments) -> Outcome<Verdict> {
     let (run, review) = Review::play(arguments.source.read()?);
@@ -143,8 +143,7 @@ fn with_review(run: &Run, review: &Review, mut object: Value) -> String {
         "text": summary.to_string(),
     });
     object["warnings"] = warnings.clone().into();
-    let is_complete = run.truncation().is_none()
-        && (has_violation(found) || rejected_lines(run, Rejection::lacks_target).is_empty());
+    let is_complete = run.truncation().is_none() && !fails_for_missing_target(run, found);
     object["holds"] = (is_complete && complaint(run, found).is_none()).into();
     if let Some(truncation) = run.truncation() {
         object["truncated"] = json!({
@@ -157,10 +156,21 @@ fn with_review(run: &Run, review: &Review, mut object: Value) -> String {
 }
 
 pub fn judge(source: &Source, run: &Run, found: &[Finding]) -> Verdict {
-    let lacks_target = report_missing_targets(source, run);
+    // With `expect`, the complaint about unapplied commands names these lines.
+    if run.script().expect.is_empty() || run.truncation().is_some() {
+        report_missing_targets(source, run);
+    }
     let verdict = judge_checks(source, run, found);
+    if fails_for_missing_target(run, found) { Verdict::MissingTarget } else { verdict }
+}
+
+/// Whether a line that names a missing node or zone decides the exit code.
+fn fails_for_missing_target(run: &Run, found: &[Finding]) -> bool {
     // A violation counts whatever else was meant to happen, and a minimized script may lack nodes.
-    if lacks_target && !has_violation(found) { Verdict::MissingTarget } else { verdict }
+    if has_violation(found) || rejected_lines(run, Rejection::lacks_target).is_empty() {
+        return false;
+    }
+    unapplied::permitted_rejections(run.script()).is_none() || unapplied::complaint(run).is_some()
 }
 
 fn has_violation(found: &[Finding]) -> bool {
@@ -184,8 +194,14 @@ fn judge_checks(source: &Source, run: &Run, found: &[Finding]) -> Verdict {
     }
 }
 
-/// What a run expects must be so, and no check may be violated that it does not speak of.
+/// Why a run fails, if it does: because of its checks, its commands or both.
 fn complaint(run: &Run, found: &[Finding]) -> Option<String> {
+    let complaints = [complaint_about_checks(run, found), unapplied::complaint(run)];
+    complaints.into_iter().flatten().reduce(|checks, commands| format!("{checks}\n{commands}"))
+}
+
+/// What a run expects must be so, and no check may be violated that it does not speak of.
+fn complaint_about_checks(run: &Run, found: &[Finding]) -> Option<String> {
     let expected = &run.script().expect;
     let unmet: Vec<String> = unmet(run.script(), found).iter().map(ToString::to_string).collect();
     if !unmet.is_empty() {

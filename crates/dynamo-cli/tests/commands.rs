@@ -6,6 +6,8 @@ mod effects;
 #[path = "commands/encodings.rs"]
 mod encodings;
 mod ends;
+#[path = "commands/expect.rs"]
+mod expect;
 #[path = "commands/explain.rs"]
 mod explain;
 #[path = "commands/files.rs"]

@@ -144,13 +144,25 @@ pub struct Pattern {
     pub after: Duration,
 }
 
-/// What a check is expected to find at the end.
+/// What a check is expected to find at the end, or `rejected=N`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Expectation {
-    /// The check's name.
+    /// The check's name, or `rejected`.
     pub check: String,
-    /// The expected status; `ok` if none is written.
+    /// The expected status, which is `ok` if none is written, or the N of `rejected=N`.
     pub status: String,
+}
+
+impl Expectation {
+    /// The word in `expect rejected=N`, which is no check.
+    #[doc(hidden)]
+    pub const REJECTED: &str = "rejected";
+
+    /// The N of `rejected=N`: how many commands may be rejected or never run.
+    #[doc(hidden)]
+    pub fn permitted_rejections(&self) -> Option<usize> {
+        if self.check == Self::REJECTED { self.status.parse().ok() } else { None }
+    }
 }
 
 impl Script {

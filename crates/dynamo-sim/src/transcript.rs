@@ -79,7 +79,8 @@ pub async fn write_transcript(
     trace.scan_in_slices(until, slicer, "Writing the transcript", &mut write).await?;
     let warnings = Warnings::in_slices(script, trace, until, slicer).await;
     let idle = idle_in_slices(script, trace, until, slicer).await;
-    for sentence in idle.into_iter().chain(warnings.sentences(confirmed_timeouts)) {
+    let idle = idle.into_iter().map(|line| line.sentence);
+    for sentence in idle.chain(warnings.sentences(confirmed_timeouts)) {
         writeln!(text, "{sentence}")?;
     }
     Ok(())

@@ -60,13 +60,20 @@ fn read_expectations(expect: &mut Vec<Expectation>, words: &mut Words) -> Result
         let Some(token) = words.next() else { return Ok(()) };
         let (check, status) = token.text.split_once('=').unwrap_or((&token.text, "ok"));
         let known = ["ok", "not-yet-due", "counted", "excused", "violated"];
-        if !known.contains(&status) {
-            let note = " (`expect` compares no values: the transcript shows what a get returned)";
-            return Err(
-                words.error(&token, format!("CHECK or CHECK=STATUS: {}", known.join(", ")) + note)
-            );
+        let expectation = Expectation { check: check.to_string(), status: status.to_string() };
+        if !known.contains(&status) && expectation.permitted_rejections().is_none() {
+            let expected = if check == Expectation::REJECTED {
+                "a number of commands, such as rejected=1".to_string()
+            } else {
+                format!(
+                    "CHECK or CHECK=STATUS: {} (`expect` compares no values: the transcript shows \
+                     what a get returned)",
+                    known.join(", ")
+                )
+            };
+            return Err(words.error(&token, expected));
         }
-        expect.push(Expectation { check: check.to_string(), status: status.to_string() });
+        expect.push(expectation);
     }
 }
 
