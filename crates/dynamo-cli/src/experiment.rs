@@ -16,7 +16,7 @@ use dynamo_lab::rejection::Rejection;
 use dynamo_lab::result::{CellResult, none_played};
 use dynamo_sim::history::Saved;
 use dynamo_sim::randomness::Seed;
-use dynamo_sim::script::unused_settings;
+use dynamo_sim::script::{printed_misreading, unused_settings};
 use dynamo_sim::trace::Refused;
 use dynamo_sim::{Command, Script};
 use rayon::prelude::*;
@@ -108,7 +108,14 @@ fn combinations(source: &Source, axes: &[Axis]) -> Outcome<Experiment> {
     let template = |values: &[(String, String)]| {
         let varied = Saved::read_varied(&text, values);
         let varied = varied.map_err(|error| labelled(values, &error.to_string()))?;
-        Ok(as_played(&Saved { shown: saved.shown, ..varied }))
+        let script = as_played(&Saved { shown: saved.shown, ..varied });
+        // The file was checked with its own zones, which `--vary zones=` replaces.
+        if script.setup.omits_home_zone
+            && let Some(error) = printed_misreading(&script)
+        {
+            return Err(format!("“{}” needs {}", error.found, error.expected));
+        }
+        Ok(script)
     };
     Experiment::with_templates(template, axes)
 }

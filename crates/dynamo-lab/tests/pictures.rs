@@ -143,6 +143,8 @@ fn every_question_but_the_published_models_can_use_the_current_cluster() {
             let name = question.name;
             let (script, axes) =
                 question.about_cluster(&run.script().setup, cursor.view()).expect(name);
+            assert!(!script.to_string().contains("zone=home"), "{script}");
+            assert_eq!(dynamo_sim::script::misreading(&script.to_string()), None, "{name}");
             let about = dynamo_lab::cluster::cluster(&script, &axes);
             assert!(about.starts_with("6 nodes") && about.contains("constant-30ms"), "{about}");
             let mut experiment = Experiment::new(&script, &axes).expect(name);

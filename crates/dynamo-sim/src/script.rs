@@ -27,6 +27,7 @@ mod command_table;
 mod error;
 mod examples;
 mod faults;
+pub(crate) mod home_zone;
 mod layout;
 mod levels;
 mod limits;

@@ -2,7 +2,7 @@
 
 use dynamo_sim::history::Saved;
 use dynamo_sim::script::{misreading, printed_misreading};
-use dynamo_sim::swarm;
+use dynamo_sim::{Moment, Run, Script, swarm};
 
 const ZONES: &str = "setup nodes=6 rf=6 zones=\"east: n1-n3, west: n4-n6\"";
 
@@ -75,4 +75,67 @@ fn positions_of_nodes_that_may_join_are_accepted() {
         assert_eq!(error(script), None, "{script}");
     }
     assert!((0..200).all(|seed| misreading(&swarm::script(seed).to_string()).is_none()));
+}
+
+#[test]
+fn a_join_without_a_zone_among_zones_is_an_error_with_the_remedy() {
+    for (lines, line) in [
+        ("join n7", 2),
+        ("bootstrap n7 weight=2 via n1 # zone=east", 2),
+        ("when hint-stored add n7", 2),
+        ("decommission n6; join n6", 3),
+        ("join n7 zone=east; join n8", 3),
+        ("until 5s; branch b at 1s; at 1s join n7", 4),
+    ] {
+        let error = error(&format!("{ZONES}; {lines}")).expect(lines);
+        assert!(error.starts_with(&format!("line {line},")), "{error}");
+        assert!(error.contains("`zone=east` or `zone=west`"), "{error}");
+    }
+}
+
+/// Lesson files and the checksums of saved files contain the printed script.
+#[test]
+fn a_stored_join_without_a_zone_is_printed_as_before_and_has_the_notice() {
+    for lines in ["at 1s join n7", "branch b at 1s\nat 1s join n7\nshow at 1s of b"] {
+        let saved: Saved = format!("{ZONES}\n{lines}").parse().expect(lines);
+        assert!(saved.to_string().contains("\nat 1s join n7\n"), "{saved}");
+        assert!(printed_misreading(&saved.script()).is_some(), "{saved}");
+
+        let named: Saved = saved.to_string().replace("n7", "n7 zone=home").parse().expect(lines);
+        let [stored, named] = [saved, named].map(|it| Run::new(it.script()).trace().hash());
+        assert_eq!(stored, named);
+    }
+}
+
+#[test]
+fn a_join_whose_zone_is_clear_is_accepted_also_after_printing() {
+    for script in [
+        "join n6",
+        "setup zones=\"home: n1-n3, away: n4 n5\"; join n6",
+        &format!("{ZONES}; join n7 zone=north; crash n1; replace n1 with n8"),
+        &format!("{ZONES}; join n7 Zone = home weight=2 via n1; join n8"),
+        &format!("{ZONES} names=\"A B C D E F G\"; join G zone=home via A"),
+        &format!("{ZONES}; branch b at 1s; at 1s join n7 zone=home; show at 1s of b"),
+    ] {
+        assert_eq!(error(script), None, "{script}");
+        let saved: Saved = script.replace("; ", "\n").parse().expect(script);
+        assert_eq!(misreading(&saved.to_string()), None, "{saved}");
+        assert_eq!(printed_misreading(&saved.script()), None, "{saved}");
+        assert_eq!(saved.to_string().parse(), Ok(saved));
+    }
+}
+
+/// The page and `shrink` build scripts from commands, and not from text.
+#[test]
+fn a_script_that_a_program_builds_names_the_zone_home() {
+    let mut script: Script = ZONES.parse().expect("a script");
+    script.insert(Moment::default(), "join n7".parse().expect("a command"));
+    assert!(script.to_string().contains("join n7 zone=home"), "{script}");
+
+    let random = (0..2_000).flat_map(|seed| [swarm::script(seed), swarm::calm_script(seed)]);
+    let printed: Vec<String> = random.map(|script| script.to_string()).collect();
+    assert!(printed.iter().any(|text| text.contains("zone=home")));
+    for text in printed.iter().filter(|text| text.contains(" join ")) {
+        assert_eq!(misreading(text), None, "{text}");
+    }
 }

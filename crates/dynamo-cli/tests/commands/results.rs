@@ -75,14 +75,25 @@ fn a_table_shows_r_and_w_where_they_differ() {
 fn a_script_that_would_be_misread_is_refused_with_the_remedy() {
     let labels = "setup nodes=2 n=1 positions=\"N20: 20, N60: 60\"\nput cart milk\n";
     let resized = "setup rf=3 r=quorum w=quorum\nrf 5\nput cart milk\n";
+    let joined = &*format!("setup {ZONES}\njoin n7\nput cart milk\n");
     for command in ["explain", "run", "check", "timeline", "shrink", "sweep"] {
-        for (script, remedy) in [(labels, "`P20`"), (resized, "`set r=3 w=3` after")] {
+        for (script, remedy) in
+            [(labels, "`P20`"), (resized, "`set r=3 w=3` after"), (joined, "`zone=east`")]
+        {
             let (code, output, error) = dynamo(&[command, "-"], script);
             assert!(code == 2 && output.is_empty() && error.contains(remedy), "{command}: {error}");
         }
     }
     let (code, _, error) = sweep("put k v\nrf 5\nget k\n", "--vary=r=quorum");
     assert!(code == 2 && error.contains("Vary r as numbers"), "{error}");
+}
+
+#[test]
+fn varied_zones_need_a_join_to_name_its_zone() {
+    let script = "setup nodes=3\njoin n4\nput k v\n";
+    let (code, table, note) = sweep(script, "--vary=zones=home:n1-n3|east:n1-n3");
+    assert_eq!((code, table.lines().count()), (0, 2), "{note}");
+    assert!(note.contains("“at 0s join n4” needs `zone=east`"), "{note}");
 }
 
 #[test]

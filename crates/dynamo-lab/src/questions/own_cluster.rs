@@ -1,10 +1,10 @@
 //! A built-in question about the user's cluster instead of its own.
 
 use dynamo_core::ring::Layout;
-use dynamo_core::{Duration, NodeId, Strictness};
+use dynamo_core::{Change, Duration, NodeId, Strictness};
 use dynamo_sim::rate::Rate;
 use dynamo_sim::script::Trigger;
-use dynamo_sim::{Script, Setup, View};
+use dynamo_sim::{Command, Script, Setup, View};
 
 use super::LabQuestion;
 use crate::experiment::{Axis, Experiment};
@@ -42,6 +42,12 @@ impl LabQuestion {
         let (theirs, ours) = (median(&own), median(setup) + setup.zone_delay.as_micros());
         let mut longest = 0;
         for line in &mut script.lines {
+            // The questions have no zones, and a new node must not add one.
+            if let Command::Membership { change: Change::Join(member), .. } = &mut line.command
+                && let Some(zone) = setup.zone(NodeId(1))
+            {
+                member.zone = zone.clone();
+            }
             // Reads probe the time after a write in multiples of the latency.
             if let Trigger::When(pattern) = &mut line.trigger {
                 pattern.after = Duration::micros(pattern.after.as_micros() * ours / theirs);

@@ -24,8 +24,8 @@ use super::bookmark::{Bookmark, PickName};
 use super::branches::{Branch, BranchError, BranchTree, Place};
 use super::recorded::Recorded;
 use crate::script::{
-    Line, ParseError, Quoted, Script, Word, Words, is_space, lines, named_node, number_operations,
-    read_branch_line, read_script,
+    Line, ParseError, Quoted, Script, Word, Words, home_zone, is_space, lines, named_node,
+    number_operations, read_branch_line, read_script,
 };
 use crate::transcript::RULE;
 
@@ -143,7 +143,9 @@ impl Saved {
             Some(index) => lines.split_at(index),
             None => (&all[..], &[][..]),
         };
-        let saved = Saved::from(read_script(script, varied)?);
+        let mut trunk = read_script(script, varied)?;
+        home_zone::read_branches(&mut trunk, rest);
+        let saved = Saved::from(trunk);
         let mut reader = Reader { saved, taken: Set::new(), comments: Vec::new(), ended: false };
         for (index, source) in rest.iter().enumerate() {
             let read = reader.read(script.len() + index + 1, source);

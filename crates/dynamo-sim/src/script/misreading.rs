@@ -128,7 +128,8 @@ fn outdated_level(reading: &Reading<'_>, run: usize) -> Option<ParseError> {
 /// The same for a script whose text is not at hand. The error refers to the printed script.
 pub fn printed_misreading(script: &Script) -> Option<ParseError> {
     // A printed script has no levels, so most need not be printed.
-    label_read_as_id(script).and_then(|_| misreading(&script.to_string()))
+    let is_doubtful = script.setup.omits_home_zone || label_read_as_id(script).is_some();
+    if is_doubtful { misreading(&script.to_string()) } else { None }
 }
 
 /// An R or W that was written as `quorum` or `all`, and the number that it became.

@@ -2,7 +2,7 @@
 
 use super::aliases::{COMMANDS, standard};
 use super::values::node;
-use super::{Command, Cut, Line, Setup, Trigger};
+use super::{Command, Cut, Line, Setup, Trigger, home_zone};
 
 /// The fields of protocol events whose value is a node.
 pub(super) const NODE_FIELDS: [&str; 6] = ["by", "node", "for", "to", "from", "with"];
@@ -52,7 +52,8 @@ impl Setup {
 
     /// A line with this setup's display names.
     pub(crate) fn print_line(&self, line: &Line) -> String {
-        self.with_trigger(line, &self.print_command(&line.command))
+        let command = home_zone::spell_out(self.print_command(&line.command), &line.command, self);
+        self.with_trigger(line, &command)
     }
 
     fn with_trigger(&self, line: &Line, command: &str) -> String {

@@ -21,7 +21,7 @@ use super::values::{named_node, node};
 use super::varied::{self, Varied};
 use super::verbs::{command, commands};
 use super::words::Words;
-use super::{Expectation, Line, Pattern, Script, Trigger, examples};
+use super::{Expectation, Line, Pattern, Script, Trigger, examples, home_zone};
 
 fn pattern(words: &mut Words) -> Result<Pattern, ParseError> {
     let expected = "a protocol event, such as hint-stored or suspected";
@@ -145,7 +145,9 @@ pub(super) struct Reader<'a> {
     pub(super) levels: Levels,
     roster: Roster,
     pace: Pace,
-    /// What to write instead, if the last command may leave out a node that it implies.
+    /// Whether a line has added the zone `home` to the zones of the setup.
+    has_joined_home: bool,
+    /// What to write instead, if the last command may leave out a node or a zone that it needs.
     pub(super) doubt: Option<String>,
 }
 
@@ -164,6 +166,7 @@ impl<'a> Reader<'a> {
             comments: Vec::new(),
             taken: Set::new(),
             pace: Pace::default(),
+            has_joined_home: false,
             doubt: None,
         }
     }
@@ -189,8 +192,23 @@ impl<'a> Reader<'a> {
         }
         // A comment beside an untimed command is its caption, even in the first line.
         self.comments.extend(words.comment.take());
+        let first_new_line = self.script.lines.len();
         self.part = self.read_rest(keyword, &first, words)?;
+        self.check_zone(first_new_line, source);
         words.finish()
+    }
+
+    /// Doubts the first join to the zone `home`, unless it names that zone.
+    fn check_zone(&mut self, first_new_line: usize, source: &str) {
+        let Script { setup, lines, .. } = &mut self.script;
+        if self.has_joined_home || !home_zone::is_joined_in(&lines[first_new_line..], setup) {
+            return;
+        }
+        self.has_joined_home = true;
+        if !home_zone::names_zone(source) {
+            setup.omits_home_zone = true;
+            self.doubt = Some(home_zone::remedy(setup));
+        }
     }
 
     /// Reads what follows the keyword of a line, and returns the part of the next line.

@@ -99,6 +99,11 @@ pub struct Setup {
     /// The zone of each client that has one.
     #[serde(default)]
     pub client_zones: Map<ClientId, Zone>,
+    /// Whether the script's text adds the zone `home` with a `join` that lacks `zone=`. Such a script
+    /// is printed as it was stored, because lesson files depend on that. The run is the same.
+    #[doc(hidden)]
+    #[serde(skip)]
+    pub omits_home_zone: bool,
 }
 
 impl Default for Setup {
@@ -130,6 +135,7 @@ impl Default for Setup {
             config: Config::default(),
             layout: Layout::default(),
             client_zones: Map::new(),
+            omits_home_zone: false,
         }
     }
 }
