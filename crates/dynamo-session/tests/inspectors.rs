@@ -111,6 +111,8 @@ fn a_node_offers_every_membership_change_that_can_work() {
     assert!(offers(&crashed, 3, "replace n3 with n6") && offers(&crashed, 3, "remove n3"));
     assert!(offers(&crashed, 2, "leave n2") && !offers(&crashed, 2, "replace n2 with n6"));
     assert!(offers(&clicked(&["leave n5"]), 5, "join n5"));
+    let zones = cluster("nodes=6 zones=\"east: n1-n3, west: n4-n6\"");
+    assert!(offers(&after_all(&zones, &["leave n5"]), 5, "join n5 zone=west"));
     let full = after_all(&cluster("nodes=64"), &["crash n64"]);
     assert!(offers(&full, 64, "remove n64") && !offers(&full, 64, "replace n64 with n65"));
 }

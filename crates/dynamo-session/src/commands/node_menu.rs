@@ -45,7 +45,7 @@ pub fn items(run: &SharedRun, view: &View, id: NodeId, is_open: bool) -> Vec<Ite
         };
         for argument in spec.menu {
             if let Ok(command) = format!("{} {id} {argument}", spec.name).parse() {
-                offer(labels::menu_item(spec.name, argument), command);
+                offer(labels::menu_item(spec.name, argument), in_former_zone(command, view));
             }
         }
         if spec.name == "replace" && new.0 <= MAX_NODES {
@@ -57,4 +57,14 @@ pub fn items(run: &SharedRun, view: &View, id: NodeId, is_open: bool) -> Vec<Ite
         }
     }
     all
+}
+
+/// Sends a node that rejoins to the zone that it left. The default zone could be a new one.
+fn in_former_zone(mut command: Command, view: &View) -> Command {
+    if let Command::Membership { change: Change::Join(member), .. } = &mut command
+        && let Some(zone) = view.newest().last_zone_of(member.node)
+    {
+        member.zone = zone.clone();
+    }
+    command
 }
