@@ -124,51 +124,30 @@ pub struct Experiment {
 }
 
 impl Experiment {
-    /// Every combination of the axes. Fails if a value fits none of them.
+    /// Every valid combination of the axes. Fails if a value fits none of them, because the page
+    /// does not show what is left out.
     pub fn new(template: &Script, axes: &[Axis]) -> Result<Experiment, String> {
-        Experiment::with_templates(|_| Ok(template.clone()), axes)
+        let (cells, invalid) = build_cells(|_| Ok(template.clone()), axes)?;
+        let is_used = |value| cells.iter().any(|cell| cell.values.contains(value));
+        match invalid.iter().find(|combination| !combination.values.iter().all(is_used)) {
+            Some(combination) => Err(combination.why.clone()),
+            None => Experiment::of_valid(cells, &invalid),
+        }
     }
 
-    /// The same with a template for each combination. A script has only numbers, so `r=quorum`
-    /// follows a varied N only if its text is read again.
+    /// Every valid combination of the axes, each from its own template. A script has only numbers,
+    /// so `r=quorum` follows a varied N only if its text is read again. Fails if none is valid.
     pub fn with_templates(
         template: impl Fn(&[(String, String)]) -> Result<Script, String>,
         axes: &[Axis],
     ) -> Result<Experiment, String> {
-        let count = axes.iter().try_fold(1usize, |all, axis| all.checked_mul(axis.values.len()));
-        if count.is_none_or(|count| count > MAX_CELLS) {
-            return Err(too_many_cells());
-        }
-        for (index, axis) in axes.iter().enumerate() {
-            if axes[..index].iter().any(|other| other.name == axis.name) {
-                return Err(format!("{} only once", axis.name));
-            }
-        }
-        let mut combinations = Vec::from([Vec::new()]);
-        for axis in axes {
-            let with = |before: Vec<(String, String)>| {
-                axis.values.iter().map(move |value| {
-                    let mut values = before.clone();
-                    values.push((axis.name.clone(), value.clone()));
-                    values
-                })
-            };
-            combinations = combinations.into_iter().flat_map(with).collect();
-        }
-        let (mut cells, mut wrong) = (Vec::new(), Vec::new());
-        for values in combinations {
-            match template(&values).and_then(|script| with_values(script, &values)) {
-                Ok(script) => cells.push(Cell { values, script }),
-                Err(why) => wrong.push((values, why)),
-            }
-        }
-        for (values, why) in &wrong {
-            let fits = |value| cells.iter().any(|cell: &Cell| cell.values.contains(value));
-            if !values.iter().all(fits) {
-                return Err(why.clone());
-            }
-        }
-        let mut left_out: Vec<String> = wrong.into_iter().map(|(_, why)| why).collect();
+        let (cells, invalid) = build_cells(template, axes)?;
+        Experiment::of_valid(cells, &invalid)
+    }
+
+    /// The cells that have all their nodes and zones. Fails if none is left.
+    fn of_valid(mut cells: Vec<Cell>, invalid: &[InvalidCell]) -> Result<Experiment, String> {
+        let mut left_out: Vec<String> = invalid.iter().map(InvalidCell::describe).collect();
         // Without the fault that it cannot have, a smaller cluster would look better.
         cells.retain(|cell| {
             let Some(rejection) = foreseen(&cell.script) else { return true };
@@ -180,6 +159,64 @@ impl Experiment {
         }
         Ok(Experiment { cells, left_out })
     }
+}
+
+/// A combination of values that gives no valid script.
+struct InvalidCell {
+    values: Vec<(String, String)>,
+    why: String,
+}
+
+impl InvalidCell {
+    /// The combination and the reason, which may already begin with it.
+    fn describe(&self) -> String {
+        if self.why.starts_with(&name(&self.values)) {
+            self.why.clone()
+        } else {
+            labelled(&self.values, &self.why)
+        }
+    }
+}
+
+/// Builds the script of each combination, and separates the valid ones from the others.
+fn build_cells(
+    template: impl Fn(&[(String, String)]) -> Result<Script, String>,
+    axes: &[Axis],
+) -> Result<(Vec<Cell>, Vec<InvalidCell>), String> {
+    let mut cells = Vec::new();
+    let mut invalid = Vec::new();
+    for values in combinations(axes)? {
+        match template(&values).and_then(|script| with_values(script, &values)) {
+            Ok(script) => cells.push(Cell { values, script }),
+            Err(why) => invalid.push(InvalidCell { values, why }),
+        }
+    }
+    Ok((cells, invalid))
+}
+
+/// Every combination of the axes' values. The last axis varies fastest.
+fn combinations(axes: &[Axis]) -> Result<Vec<Vec<(String, String)>>, String> {
+    let count = axes.iter().try_fold(1usize, |all, axis| all.checked_mul(axis.values.len()));
+    if count.is_none_or(|count| count > MAX_CELLS) {
+        return Err(too_many_cells());
+    }
+    for (index, axis) in axes.iter().enumerate() {
+        if axes[..index].iter().any(|other| other.name == axis.name) {
+            return Err(format!("{} only once", axis.name));
+        }
+    }
+    let mut combinations = Vec::from([Vec::new()]);
+    for axis in axes {
+        let with = |before: Vec<(String, String)>| {
+            axis.values.iter().map(move |value| {
+                let mut values = before.clone();
+                values.push((axis.name.clone(), value.clone()));
+                values
+            })
+        };
+        combinations = combinations.into_iter().flat_map(with).collect();
+    }
+    Ok(combinations)
 }
 
 pub(crate) fn is_request(command: &Command) -> bool {

@@ -130,6 +130,35 @@ fn a_violation_keeps_its_exit_code() {
 }
 
 #[test]
+fn a_sweep_skips_and_names_each_invalid_combination() {
+    let script = "put k v\nrf 4\nget k\nuntil 7s\n";
+    for (axes, name, rows, skipped) in [
+        ("r=1..5", "r", "1 2 3", &["r=4", "r=5"][..]),
+        ("w=0,1,x", "w", "1", &["w=0", "w=x"]),
+        ("r=1,quorum", "r", "1", &["r=quorum"]),
+        ("nodes=2,4", "nodes", "4", &["nodes=2"]),
+        ("mode=strict,local-quorum", "mode", "strict", &["mode=local-quorum"]),
+        ("n=2,3 --vary=r=3,4", "n", "3", &["n=2 r=3", "n=2 r=4", "n=3 r=4"]),
+    ] {
+        let options = format!("--vary={axes}");
+        assert_eq!(column(script, &options, name).as_deref(), Some(rows), "{axes}");
+        let notes = sweep(script, &options).2;
+        let reasons: Vec<&str> =
+            notes.lines().filter_map(|it| it.strip_prefix("skipped: ")).collect();
+        assert_eq!(reasons.len(), skipped.len(), "{notes}");
+        assert!(
+            reasons.iter().zip(skipped).all(|(reason, cell)| reason.starts_with(cell)),
+            "{notes}"
+        );
+    }
+    let (code, table, errors) = sweep(script, "--vary=r=4..5");
+    assert!(
+        code == 2 && table.is_empty() && errors.contains("r=4") && errors.contains("r=5"),
+        "{errors}"
+    );
+}
+
+#[test]
 fn a_sweep_skips_the_combinations_that_lack_a_node() {
     let never = "setup mode=strict\ncrash n4 n5\nworkload rate=20 length=1s\nuntil 4s\n";
     let not_yet = never.replace("until", "join n4\nwait 0s\njoin n5\nuntil");
