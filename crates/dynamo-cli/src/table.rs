@@ -72,6 +72,16 @@ const COLUMNS: &[Column] = &[
     ("keys moved", "keys_moved_per_run", |it| mean(it, Measure::Moved)),
 ];
 
+/// The counts that shares are of, each with the CSV name of its share. In the table, a count follows
+/// its share. In CSV it comes last, because programs may read the earlier columns by position.
+const DENOMINATORS: &[(&str, Column)] = &[
+    (
+        "stale_percent",
+        ("of written-key gets", "written_key_gets", |it| count(it.of(Measure::Read).total())),
+    ),
+    ("lost_percent", ("of successful puts", "successful_puts", |it| count(it.of(Put).total()))),
+];
+
 fn count(count: u64) -> Figure {
     if count == 0 { Figure::Missing } else { Figure::Count(count) }
 }
@@ -126,7 +136,7 @@ fn parameters(results: &[CellResult], missing: &str) -> Vec<Vec<String>> {
 /// One row for each combination, without the columns that are empty.
 pub fn table(results: &[CellResult]) -> String {
     let mut columns = parameters(results, "-");
-    for (heading, _, figure) in COLUMNS {
+    for (heading, _, figure) in COLUMNS.iter().flat_map(with_denominator) {
         let figures: Vec<Figure> = results.iter().map(figure).collect();
         if figures.iter().any(|figure| !matches!(figure, Figure::Missing)) {
             let texts = figures.into_iter().map(Figure::for_table);
@@ -143,12 +153,31 @@ pub fn table(results: &[CellResult]) -> String {
     (0..=results.len()).map(line).collect()
 }
 
-/// One row for each combination, always with all columns.
-pub fn csv(results: &[CellResult]) -> String {
-    csv::document(&csv_rows(results))
+/// A column, and then the count that it is a share of, if that has no other column.
+fn with_denominator(column: &Column) -> impl Iterator<Item = &Column> {
+    let (_, name, _) = column;
+    let denominator = DENOMINATORS.iter().find(|(share, _)| share == name);
+    once(column).chain(denominator.map(|(_, count)| count))
 }
 
-/// The fields of [`csv()`], starting with the header.
+/// One row for each combination, always with all columns.
+pub fn csv(results: &[CellResult]) -> String {
+    let mut rows = csv_rows(results);
+    append_denominators(&mut rows, results);
+    csv::document(&rows)
+}
+
+/// Ends the header and each row of a CSV file with the counts that its shares are of.
+pub fn append_denominators(rows: &mut [Vec<String>], results: &[CellResult]) {
+    for (_, (_, name, figure)) in DENOMINATORS {
+        rows[0].push(name.to_string());
+        for (row, result) in rows[1..].iter_mut().zip(results) {
+            row.push(figure(result).for_csv());
+        }
+    }
+}
+
+/// The fields of [`csv()`] without the denominators, starting with the header.
 pub fn csv_rows(results: &[CellResult]) -> Vec<Vec<String>> {
     let mut columns = parameters(results, "");
     for (_, name, figure) in COLUMNS {

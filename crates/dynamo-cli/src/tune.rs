@@ -151,14 +151,14 @@ fn run(mut study: Sweep, seeds: u64) -> Outcome<Sweep> {
     Ok(study)
 }
 
-/// The columns of `sweep`, then the verdict, the intervals, each side's estimates and the unmet
-/// requirements.
+/// The columns of `sweep`, then the verdict, the intervals, each side's estimates, the unmet
+/// requirements and the counts that the shares are of.
 fn csv(tuning: &Tuning) -> String {
     const NAMES: [&str; 5] =
         ["get_tail_ms", "put_tail_ms", "failed_percent", "stale_percent", "lost_percent"];
     let rows = tuning.rows();
-    let mut lines =
-        table::csv_rows(&rows.iter().map(|it| it.trial.result.clone()).collect::<Vec<_>>());
+    let results: Vec<_> = rows.iter().map(|row| row.trial.result.clone()).collect();
+    let mut lines = table::csv_rows(&results);
     lines[0].extend(["verdict", "example_seed"].map(String::from));
     lines[0].extend(NAMES[..3].iter().map(ToString::to_string));
     lines[0].extend(NAMES.iter().flat_map(|name| ["low", "high"].map(|it| format!("{name}_{it}"))));
@@ -186,5 +186,6 @@ fn csv(tuning: &Tuning) -> String {
         line.resize(columns, String::new());
         line.push(row.unmet.names(" "));
     }
+    table::append_denominators(&mut lines, &results);
     csv::document(&lines)
 }

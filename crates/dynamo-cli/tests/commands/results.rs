@@ -189,6 +189,26 @@ fn csv_leaves_out_the_percentiles_that_the_table_leaves_out() {
 }
 
 #[test]
+fn each_share_has_the_count_that_it_is_a_share_of() {
+    // Of three gets and two puts, one get reads a written key and one put succeeds.
+    let script = "put k v\nget k\nget other\ncrash all\nget k\nput k w\n";
+    for (name, count) in
+        [("gets", "36"), ("written_key_gets", "12"), ("puts", "24"), ("successful_puts", "12")]
+    {
+        assert_eq!(column(script, "", name).as_deref(), Some(count), "{name}");
+    }
+    let csv = sweep(script, "--csv=-").1;
+    assert!(csv.contains(",keys_moved_per_run,written_key_gets,successful_puts\n"), "{csv}");
+
+    let table = sweep(script, "").1;
+    let (header, row) = table.split_once('\n').expect("two lines");
+    for headings in ["stale %  of written-key gets", "lost %  of successful puts"] {
+        let end = header.find(headings).expect(header) + headings.len();
+        assert!(row[..end].ends_with(" 12"), "{table}");
+    }
+}
+
+#[test]
 fn balance_never_exceeds_the_maximum() {
     assert_eq!(column("setup nodes=3\nput k v\n", "", "balance").as_deref(), Some("1"));
     let joined = "setup nodes=3\njoin n4\nat 20s workload rate=100 keys=1000 skew=0 length=1s\n\

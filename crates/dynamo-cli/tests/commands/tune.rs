@@ -10,8 +10,10 @@ fn tune(options: &str) -> (i32, String, String) {
 fn its_csv_has_the_configuration_and_the_columns_of_sweep() {
     let (code, csv, summary) = tune("--nodes 3 --failure partition --runs 1 --csv -");
     let (_, sweep, _) = dynamo(&["sweep", "-", "--seeds", "0..1", "--csv", "-"], HOLDS);
-    let columns = format!("n,r,w,mode,{},verdict,", sweep.lines().next().expect("a header"));
-    assert!(code == 0 && csv.starts_with(&columns), "{csv}");
+    let counts = ",written_key_gets,successful_puts\n";
+    let (measures, _) = sweep.split_once(counts).expect("a header");
+    assert!(code == 0 && csv.starts_with(&format!("n,r,w,mode,{measures},verdict,")), "{csv}");
+    assert!(csv.contains(&format!(",unmet{counts}")), "{csv}");
     assert!(summary.starts_with("Your requirements conflict."), "{summary}");
     let rows: Vec<Vec<&str>> = csv.lines().map(|line| line.split(',').collect()).collect();
     assert!(rows.iter().all(|row| row.len() == rows[0].len()));
