@@ -61,7 +61,7 @@ hostJourney("the README's iframe is a cluster with put, get and faults", async (
 
 hostJourney("the documented command serves the build from a clone", async ({ browser }) => {
   const [script] = matches(read("docs/publishing.md"), /^node (\S+)/gm);
-  const server = spawn(process.execPath, [script, "--no-open"], { cwd: ROOT });
+  const server = spawn(process.execPath, [script, "--no-open", "--port", "0"], { cwd: ROOT });
   try {
     const [url] = String(await once(server.stdout, "data")).split("\n");
     const { context, page, problems } = await openTab(browser, new URL(url).origin);
