@@ -6,6 +6,7 @@
 #![deny(unreachable_pub)]
 
 mod ancestry;
+mod card_order;
 mod comparison;
 mod draft;
 mod dropped;

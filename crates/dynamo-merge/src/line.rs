@@ -3,7 +3,7 @@
 use super::row::{Cell, Row, RowKind};
 
 /// One line of every card.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub struct CardLine {
     /// The index of its row. Headings and unchanged text have none.
     pub row: Option<usize>,
@@ -25,6 +25,8 @@ pub struct CardLine {
     pub warnings: Vec<Warning>,
     /// The index of the list that it heads, if the matching of that list matters.
     pub list: Option<usize>,
+    /// Whether another line has the result of its row, because the siblings order it differently.
+    pub is_continuation: bool,
     /// Whether it shows a difference or heads one, so that it is never folded.
     pub(super) is_essential: bool,
 }
@@ -55,6 +57,7 @@ pub enum Wording {
 }
 
 /// Something that a result loses.
+#[derive(Clone)]
 pub struct Warning {
     /// What it is.
     pub sentence: String,
@@ -65,6 +68,7 @@ pub struct Warning {
 }
 
 /// What the button of a warning does.
+#[derive(Clone)]
 pub enum Remedy {
     /// Chooses this sibling in the line.
     Choose(usize),

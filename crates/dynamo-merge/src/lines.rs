@@ -7,25 +7,44 @@ use super::draft::{Choice, Draft, Rule};
 use super::effects::{Change, Edit, Loss};
 use super::line::{CardLine, Phrase, Remedy, Warning, Wording};
 use super::row::{Cell, Doubt, Heading, Row, RowKind, shortened};
-use super::table::Place;
-use super::{folds, sentences};
+use super::table::{Outline, Place};
+use super::{card_order, folds, sentences};
 
 /// A sentence names this many rows.
 const MOST_NAMED: usize = 5;
 
 impl Comparison {
-    /// The whole value of each sibling and of the result, line by line.
+    /// The whole value of each sibling and of the result, line by line, each in its own order.
     pub fn lines(&self, draft: &Draft) -> Vec<CardLine> {
-        let (results, mut lines) = (self.results(draft), Vec::new());
+        let (lines, orders) = self.lines_and_orders(draft);
+        sentences::reflow(card_order::in_own_orders(&lines, orders), self.rows())
+    }
+
+    /// The same in the order of the result, for a layout in which the siblings have no cards.
+    pub fn lines_of_result(&self, draft: &Draft) -> Vec<CardLine> {
+        let (lines, _) = self.lines_and_orders(draft);
+        sentences::reflow(lines, self.rows())
+    }
+
+    /// A line for each heading and row, and the order of those lines in each sibling.
+    fn lines_and_orders(&self, draft: &Draft) -> (Vec<CardLine>, Vec<Vec<usize>>) {
+        let results = self.results(draft);
         let cells = results.iter().map(|result| result.clone().flatten()).collect_vec();
-        for place in self.table.places(&cells, self.model(draft)) {
-            match place {
-                Place::Heading(heading) => lines.push(self.heading(heading, &results)),
-                Place::Row(at) => lines.extend(self.line(draft, at, &results)),
-            }
+        let Outline { places, orders } = self.table.outline(&cells, self.model(draft));
+        let mut lines = Vec::new();
+        let mut line_of_place = Vec::new();
+        for place in places {
+            let line = match place {
+                Place::Heading(heading) => Some(self.heading(heading, &results)),
+                Place::Row(at) => self.line(draft, at, &results),
+            };
+            line_of_place.push(line.is_some().then_some(lines.len()));
+            lines.extend(line);
         }
         folds::mark_headings(&mut lines);
-        sentences::reflow(lines, self.rows())
+        let of_lines =
+            |order: &Vec<usize>| order.iter().filter_map(|at| line_of_place[*at]).collect();
+        (lines, orders.iter().map(of_lines).collect())
     }
 
     /// Names the rows that are open, if there are any. A single row needs no naming.

@@ -8,7 +8,7 @@ use std::ops::Range;
 
 use dynamo_core::collections::Set;
 use itertools::Itertools;
-pub(crate) use result::Place;
+pub(crate) use result::{Outline, Place};
 
 use super::fingerprint;
 use super::lists::Lists;

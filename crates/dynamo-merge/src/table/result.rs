@@ -1,5 +1,7 @@
 //! Writes a value from one cell of each row, and lists the rows in the order of that value.
 
+use std::ops::Range;
+
 use itertools::Itertools;
 
 use super::{Entries, Part, Shape, Table};
@@ -13,16 +15,51 @@ pub(crate) enum Place<'a> {
     Row(usize),
 }
 
+/// All headings and rows of a table.
+pub(crate) struct Outline<'a> {
+    /// In the order in which [`Table::write`] writes them.
+    pub places: Vec<Place<'a>>,
+    /// For each sibling, the indices of the places in its own order.
+    pub orders: Vec<Vec<usize>>,
+}
+
+impl<'a> Outline<'a> {
+    fn extend(&mut self, places: impl IntoIterator<Item = Place<'a>>) {
+        for place in places {
+            for order in &mut self.orders {
+                order.push(self.places.len());
+            }
+            self.places.push(place);
+        }
+    }
+
+    /// Gives the items of the list that was added last the order that each sibling has for them.
+    /// They were added as `shown`, and `spans` has the places of each.
+    fn reorder_items(&mut self, list: &Entries, shown: &[usize], spans: &[Range<usize>]) {
+        let Some(first) = shown.first() else { return };
+        for (order, own) in self.orders.iter_mut().zip(&list.orders) {
+            let mut items = shown.to_vec();
+            rearrange(&mut items, own);
+            let places = items.iter().flat_map(|item| &order[spans[*item].clone()]);
+            let places = places.copied().collect_vec();
+            order[spans[*first].start..].copy_from_slice(&places);
+        }
+    }
+}
+
 impl Table {
     /// The value with these cells, formatted like the `model` column if there is one.
     pub(crate) fn write(&self, cells: &[Cell], model: Option<usize>) -> Cell {
         self.write_part(self.root.as_ref()?, cells, &self.preferring(model))
     }
 
-    /// All headings and rows, in the order in which [`Table::write`] writes them.
-    pub(crate) fn places(&self, cells: &[Cell], model: Option<usize>) -> Vec<Place<'_>> {
-        let Some(root) = &self.root else { return Vec::new() };
-        self.places_of(root, cells, &self.preferring(model))
+    /// The outline of the value with these cells.
+    pub(crate) fn outline(&self, cells: &[Cell], model: Option<usize>) -> Outline<'_> {
+        let mut outline = Outline { places: Vec::new(), orders: vec![Vec::new(); self.siblings] };
+        if let Some(root) = &self.root {
+            self.outline_part(root, cells, &self.preferring(model), &mut outline);
+        }
+        outline
     }
 
     fn preferring(&self, model: Option<usize>) -> Vec<usize> {
@@ -49,26 +86,38 @@ impl Table {
         }
     }
 
-    fn places_of<'a>(&self, part: &'a Part, cells: &[Cell], columns: &[usize]) -> Vec<Place<'a>> {
+    fn outline_part<'a>(
+        &self,
+        part: &'a Part,
+        cells: &[Cell],
+        columns: &[usize],
+        outline: &mut Outline<'a>,
+    ) {
         let original = self.original(part, cells, columns);
         let columns = if original.is_some() { original.as_slice() } else { columns };
-        let mut places = Vec::new();
         match &part.shape {
-            Shape::Cells => places.extend(part.rows.clone().map(Place::Row)),
+            Shape::Cells => outline.extend(part.rows.clone().map(Place::Row)),
             Shape::Optional(inner) => {
-                places.push(Place::Row(part.rows.start));
-                places.extend(self.places_of(inner, cells, columns));
+                outline.extend([Place::Row(part.rows.start)]);
+                self.outline_part(inner, cells, columns, outline);
             }
             Shape::Entries(entries) => {
-                places.extend(entries.heading.as_ref().map(Place::Heading));
-                for at in self.shown_order(entries, cells, columns) {
+                outline.extend(entries.heading.as_ref().map(Place::Heading));
+                let shown = self.shown_order(entries, cells, columns);
+                let mut spans = vec![0..0; entries.parts.len()];
+                for &at in &shown {
                     let (_, part) = &entries.parts[at];
-                    places.extend(self.places_of(part, cells, columns));
+                    let start = outline.places.len();
+                    self.outline_part(part, cells, columns, outline);
+                    spans[at] = start..outline.places.len();
                 }
-                places.extend(entries.order_row.map(Place::Row));
+                // The order of an object's fields means nothing, so they stay aligned.
+                if entries.notation != Notation::Object {
+                    outline.reorder_items(entries, &shown, &spans);
+                }
+                outline.extend(entries.order_row.map(Place::Row));
             }
         }
-        places
     }
 
     /// The first column that has exactly these cells in a part, and whose text is therefore copied.
@@ -115,13 +164,18 @@ impl Table {
         let earlier = self.sources.len()..entries.orders.len();
         let versions = self.sources.iter().copied().chain(earlier).collect_vec();
         let mut shown = arranged_in_places(&entries.orders, &versions, &entries.places);
-        let mut is_written = vec![false; entries.parts.len()];
-        for at in &written {
-            is_written[*at] = true;
-        }
-        for (place, entry) in shown.iter_mut().filter(|at| is_written[**at]).zip(&written) {
-            *place = *entry;
-        }
+        rearrange(&mut shown, &written);
         shown
+    }
+}
+
+/// Puts some of `all` entries in this `order`, in the positions that they had between them.
+fn rearrange(all: &mut [usize], order: &[usize]) {
+    let mut is_included = vec![false; all.len()];
+    for entry in order {
+        is_included[*entry] = true;
+    }
+    for (position, entry) in all.iter_mut().filter(|entry| is_included[**entry]).zip(order) {
+        *position = *entry;
     }
 }

@@ -174,3 +174,65 @@ fn a_placeholder_stands_apart_from_the_words_around_it() {
         ["我喝 [(nothing)] 茶 | 我喝[绿]茶 | 我喝[绿]茶"]
     );
 }
+
+/// The user's own text on the card of a sibling, without the row of the order.
+fn listed(lines: &[CardLine], column: usize) -> Vec<String> {
+    let phrases = lines.iter().filter_map(|line| line.sides[column].as_ref());
+    let own = phrases.filter(|it| it.wording == Wording::Literal && it.before != "order: ");
+    own.map(Phrase::text).collect()
+}
+
+#[test]
+fn a_card_lists_its_items_in_its_own_order() {
+    let chores = "['wash','dry','fold','pack'] | ['dry','wash','fold','pack'] \
+        | ['wash','fold','dry','pack']";
+    assert_eq!(
+        cards(chores, &Draft::default())[..4],
+        ["dry | wash | dry", "wash | fold | wash", "fold | dry | fold", "pack | pack | pack"]
+    );
+    // A choice stays in one line.
+    assert_eq!(
+        cards("a, b | a, x, b | b, a", &by(Keep(0)))[..3],
+        ["a | b | a", "[x] added | [no x] | [x]", "b | a | b"]
+    );
+    let records = "{'l':[{'id':1,'n':1},{'id':2,'n':1}]} | {'l':[{'id':1,'n':5},{'id':2,'n':1}]} \
+        | {'l':[{'id':2,'n':7},{'id':1,'n':1}]}";
+    let lines = fork(records, &Draft::default()).lines(&Draft::default());
+    assert_eq!(listed(&lines, 0), ["l:", "1:", "id: 1", "n: 5", "2:", "id: 2", "n: 1"]);
+    assert_eq!(listed(&lines, 1), ["l:", "2:", "id: 2", "n: 7", "1:", "id: 1", "n: 1"]);
+}
+
+#[test]
+fn every_card_keeps_its_order_under_every_rule() {
+    for seed in dynamo_seeds::seeds(200) {
+        let list = |version: u64| {
+            let items = ["a", "b", "c", "d", "e", "f"].into_iter();
+            let kept = items.filter(|it| *it == "a" || random(seed, "kept", &(version, it), 4) > 0);
+            kept.sorted_by_key(|it| random(seed, "rank", &(version, it), 3)).collect_vec()
+        };
+        let lists = (0..3 + seed % 2).map(list).collect_vec();
+        let values = lists.iter().map(|list| list.join(", ")).join(" | ");
+        for draft in [Draft::default(), by(Keep(1)), by(Union), by(ThreeWay), typed("f, z, a")] {
+            let draft = draft.matching("", Whole);
+            let comparison = fork(&values, &draft);
+            let lines = comparison.lines(&draft);
+            for (column, own) in lists[1..].iter().enumerate() {
+                assert_eq!(listed(&lines, column), *own, "{values}");
+            }
+            let results = |lines: &[CardLine]| {
+                lines
+                    .iter()
+                    .filter_map(|it| Some((it.row, it.result.as_ref()?.text())))
+                    .collect_vec()
+            };
+            assert_eq!(results(&lines), results(&comparison.lines_of_result(&draft)), "{values}");
+        }
+    }
+}
+
+#[test]
+fn reordered_items_are_not_folded_as_equal_rows() {
+    let draft = Draft::default();
+    let lines = fork("| a, b, c, d, e, f | f, e, d, c, b, a", &draft).lines(&draft);
+    assert_eq!(folds(&lines), []);
+}

@@ -151,7 +151,7 @@ impl Cards<'_> {
             (true, true) => "is-choice is-open",
         };
         Strip {
-            key: row.map_or(at as u64, |row| row.id).to_string(),
+            key: row.filter(|_| !line.is_continuation).map_or(at as u64, |row| row.id).to_string(),
             label: row.filter(|_| line.is_choice).map(|row| row.label().into()),
             depth: line.depth,
             ..self.strip(class, &|column| self.side(line, column), self.result(line))

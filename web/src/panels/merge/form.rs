@@ -92,7 +92,10 @@ pub(crate) fn MergeTable(MergeTableProps { shown, merging, brief }: &MergeTableP
         Layout::of(&plain_lines, puts.len(), *width)
     });
 
-    let lines = use_memo(draft.clone(), |draft| comparison.lines(draft));
+    let lines = use_memo((draft.clone(), *layout), |(draft, layout)| match layout {
+        Layout::Stacked => comparison.lines_of_result(draft),
+        Layout::Beside { .. } | Layout::Below => comparison.lines(draft),
+    });
     let entries = match draft.is_text {
         true => listing::of_text(&lines),
         false => listing::of_table(&lines, &unfolded),
