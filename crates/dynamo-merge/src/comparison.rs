@@ -10,7 +10,7 @@ use super::draft::{Choice, Draft, Rule, Start};
 use super::lists::List;
 use super::replacements::Fork;
 use super::row::{Cell, Row};
-use super::table::Table;
+use super::table::{Table, TextRule};
 
 /// Siblings side by side. Their columns are followed by a typed value and by earlier versions.
 pub struct Comparison {
@@ -27,6 +27,16 @@ pub struct Comparison {
 impl Comparison {
     /// Compares siblings and the value that a draft has typed.
     pub fn of(ancestry: &Rc<Ancestry>, draft: &Draft, is_exercise: bool) -> Comparison {
+        Comparison::with_rule(ancestry, draft, is_exercise, text_rule(draft))
+    }
+
+    /// The same with a given rule for reading plain texts.
+    pub(super) fn with_rule(
+        ancestry: &Rc<Ancestry>,
+        draft: &Draft,
+        is_exercise: bool,
+        text_rule: TextRule,
+    ) -> Comparison {
         let ancestry = match is_exercise || draft.hides_ancestor {
             true => Rc::new(ancestry.without_past()),
             false => ancestry.clone(),
@@ -38,7 +48,8 @@ impl Comparison {
         let earlier = texts.len();
         texts.extend(ancestry.earlier.iter().map(text));
         let forks = forks(&ancestry, earlier);
-        let table = Table::of(&texts, ancestry.siblings.len(), earlier, forks, &draft.matchings);
+        let table =
+            Table::of(&texts, ancestry.siblings.len(), earlier, forks, &draft.matchings, text_rule);
         let mut columns = vec![None; ancestry.versions.len()];
         let siblings = ancestry.siblings.iter().zip(0..);
         for (version, column) in siblings.chain(ancestry.earlier.iter().zip(earlier..)) {
@@ -53,6 +64,7 @@ impl Comparison {
         let differs = has_typed_column
             || draft.typed().is_some()
             || draft.matchings != self.table.lists.chosen
+            || text_rule(draft) != self.table.text_rule
             || draft.hides_ancestor && self.ancestry.common.is_some();
         differs.then(|| Comparison::of(&self.ancestry, draft, self.is_exercise))
     }
@@ -179,6 +191,10 @@ impl Comparison {
         })?;
         text.map(Value::new).transpose().map_err(value_too_long)
     }
+}
+
+fn text_rule(draft: &Draft) -> TextRule {
+    if draft.keeps_released_rows { TextRule::ByLooks } else { TextRule::ByAncestor }
 }
 
 /// Each pair of siblings with each of its latest common ancestors. The earlier versions begin at

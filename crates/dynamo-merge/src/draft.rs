@@ -47,12 +47,15 @@ pub struct Draft {
     pub is_text: bool,
     /// Whether the table shows only what a client knows.
     pub hides_ancestor: bool,
+    /// Whether the choices were made in rows that the ancestor had no say in, as up to 0.3.0. It is
+    /// not stored, because [`migrated`](crate::migrated) can tell from the IDs of the rows.
+    pub keeps_released_rows: bool,
 }
 
 impl Draft {
     /// The draft after a new start, which replaces the choices.
     pub fn starting(&self, start: Start) -> Draft {
-        Draft { start: Some(start), rows: Vec::new(), ..self.clone() }
+        Draft { start: Some(start), rows: Vec::new(), keeps_released_rows: false, ..self.clone() }
     }
 
     /// The draft after a choice for the row with this ID.

@@ -23,6 +23,8 @@ pub struct CardLine {
     pub total: Option<String>,
     /// What its result loses.
     pub warnings: Vec<Warning>,
+    /// The values that would settle it, if it is open because the texts can be read in several ways.
+    pub readings: Vec<Reading>,
     /// The index of the list that it heads, if the matching of that list matters.
     pub list: Option<usize>,
     /// Whether another line has the result of its row, because the siblings order it differently.
@@ -54,6 +56,15 @@ pub enum Wording {
     Literal,
     /// The page's words, such as "no tea".
     Description,
+}
+
+/// One way to read the siblings.
+#[derive(Clone)]
+pub struct Reading {
+    /// What it takes their parts for, such as "items".
+    pub name: &'static str,
+    /// The whole merged value that follows from it.
+    pub value: String,
 }
 
 /// Something that a result loses.

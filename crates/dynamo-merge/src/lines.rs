@@ -41,6 +41,7 @@ impl Comparison {
             line_of_place.push(line.is_some().then_some(lines.len()));
             lines.extend(line);
         }
+        self.offer_readings(draft, &mut lines);
         folds::mark_headings(&mut lines);
         let of_lines =
             |order: &Vec<usize>| order.iter().filter_map(|at| line_of_place[*at]).collect();
@@ -55,11 +56,13 @@ impl Comparison {
         let (mut names, mut is_left_by_rule) = (Vec::new(), true);
         let mut unclear = 0;
         let mut unplaced = 0;
+        let mut ambiguous = 0;
         for (row, result) in self.rows().iter().zip(self.results(draft)) {
             if result.is_none() {
                 names.push(row.subject());
                 unclear += usize::from(row.doubt == Some(Doubt::Comma));
                 unplaced += usize::from(row.doubt == Some(Doubt::Place));
+                ambiguous += usize::from(row.doubt == Some(Doubt::Reading));
                 is_left_by_rule &= draft.choice(row).is_none() && row.kind != RowKind::Presence;
             }
         }
@@ -70,9 +73,12 @@ impl Comparison {
             Some(Rule::ThreeWay) if unplaced == names.len() => {
                 " (the changes compete for one place)"
             }
+            Some(Rule::ThreeWay) if ambiguous == names.len() => {
+                " (the values may be fields or items)"
+            }
             // The rows are open for different reasons.
             _ if unclear > 0 => "",
-            Some(Rule::ThreeWay) if unplaced > 0 => "",
+            Some(Rule::ThreeWay) if unplaced > 0 || ambiguous > 0 => "",
             Some(Rule::ThreeWay) if self.ancestry.siblings.len() == 2 => " (changed by both sides)",
             Some(Rule::ThreeWay) => " (changed by several sides)",
             Some(Rule::Union) => " (the values differ)",

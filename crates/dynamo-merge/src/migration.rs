@@ -18,16 +18,28 @@ pub fn migrated(draft: &Draft, ancestry: &Rc<Ancestry>, is_exercise: bool) -> Dr
     if draft.rows.is_empty() {
         return draft.clone();
     }
-    let compare = |draft: &Draft| Comparison::of(ancestry, draft, is_exercise);
-    let table = compare(draft);
-    if count_applied(draft, &table) == draft.rows.len() {
+    let applied =
+        |draft: &Draft| count_applied(draft, &Comparison::of(ancestry, draft, is_exercise));
+    let applied_today = applied(draft);
+    if applied_today == draft.rows.len() {
         return draft.clone();
     }
-    let mut draft = draft.clone();
+    let released = in_released_rows(draft, ancestry, is_exercise);
+    if has_numbers(draft) || applied(&released) > applied_today { released } else { draft.clone() }
+}
+
+/// The draft for the table of 0.3.0, into which the choices of earlier releases are translated.
+fn in_released_rows(draft: &Draft, ancestry: &Rc<Ancestry>, is_exercise: bool) -> Draft {
+    let compare = |draft: &Draft| Comparison::of(ancestry, draft, is_exercise);
+    let mut draft = Draft { keeps_released_rows: true, ..draft.clone() };
+    let table = compare(&draft);
+    if count_applied(&draft, &table) == draft.rows.len() {
+        return draft;
+    }
     if let Some(matching) = released_matching(&draft, &table) {
         let released = draft.matching("", matching);
-        let has_numbers = draft.rows.iter().any(|(id, _)| is_number(*id));
-        if has_numbers || count_applied(&draft, &compare(&released)) > count_applied(&draft, &table)
+        if has_numbers(&draft)
+            || count_applied(&draft, &compare(&released)) > count_applied(&draft, &table)
         {
             draft = released;
         }
@@ -41,7 +53,7 @@ fn count_applied(draft: &Draft, table: &Comparison) -> usize {
     table.rows().iter().filter(|row| draft.choice(row).is_some()).count()
 }
 
-/// How releases up to 0.2.6 compared a plain text without being told, if it differs from today.
+/// How releases up to 0.2.6 compared a plain text without being told, if it differs from 0.3.0.
 fn released_matching(draft: &Draft, table: &Comparison) -> Option<Matching> {
     let list = table.lists().iter().find(|list| list.content == Content::Text)?;
     if draft.matchings.iter().any(|(label, _)| *label == list.label) {
@@ -63,6 +75,10 @@ fn replace_numbers(draft: &mut Draft, ancestry: &Rc<Ancestry>) {
         let row = table.rows.get(*id as usize).filter(|_| (*id as usize) < table.lists.unchanged);
         *id = row.map_or(u64::MAX - *id, |it| it.id);
     }
+}
+
+fn has_numbers(draft: &Draft) -> bool {
+    draft.rows.iter().any(|(id, _)| is_number(*id))
 }
 
 fn is_number(id: u64) -> bool {

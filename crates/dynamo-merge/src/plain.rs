@@ -66,8 +66,7 @@ fn have_same_columns(versions: &[&str]) -> bool {
 
 /// Whether texts with the same number of fields have it by design, and not by chance.
 fn are_rows(versions: &[&str], has_ancestor: bool) -> bool {
-    let is_csv = |text: &&str| Style::of(text).has_no_spaced_comma() && !text.contains(['{', '[']);
-    let are_csv = versions.iter().all(is_csv);
+    let are_csv = versions.iter().all(|text| is_csv(text));
     if !are_csv && !versions.iter().all(|text| has_short_fields(text)) {
         return false;
     }
@@ -77,6 +76,11 @@ fn are_rows(versions: &[&str], has_ancestor: bool) -> bool {
     };
     // Two carts have the same size if each side added an item, but their ancestor then has not.
     versions.iter().any(is_table) || are_csv && has_ancestor
+}
+
+/// Whether a text may be CSV, whose fields can be long and have punctuation.
+pub(crate) fn is_csv(text: &str) -> bool {
+    Style::of(text).has_no_spaced_comma() && !text.contains(['{', '['])
 }
 
 /// Whether a line has a field that means nothing without its position.
@@ -96,13 +100,14 @@ fn has_repeats(line: &[Field<'_>]) -> bool {
         .any(|(one, next)| one == next)
 }
 
-fn has_short_fields(text: &str) -> bool {
+/// Whether all fields are names or amounts.
+pub(crate) fn has_short_fields(text: &str) -> bool {
     let is_short = |field: &Field<'_>| field.text.split_whitespace().count() <= MOST_WORDS;
     !has_punctuation(text) && grid(text).iter().flatten().all(is_short)
 }
 
 /// Whether a text has the punctuation of sentences or code. A decimal point is neither.
-fn has_punctuation(text: &str) -> bool {
+pub(crate) fn has_punctuation(text: &str) -> bool {
     let is_decimal_point = |at: usize| text[at + 1..].starts_with(char::is_numeric);
     text.contains(|c| "{}[]()<>\"=:;!?。！？".contains(c))
         || !text.match_indices('.').all(|(at, _)| is_decimal_point(at))

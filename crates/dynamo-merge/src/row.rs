@@ -33,6 +33,8 @@ pub(crate) enum Doubt {
     Comma,
     /// Its item is one of several replacements for one item, or replaces several items.
     Place,
+    /// Another sibling wrote its field into another column. As an item, it would be kept only once.
+    Reading,
 }
 
 /// A part of the value.

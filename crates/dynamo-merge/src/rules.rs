@@ -74,7 +74,9 @@ impl Comparison {
                 Some(row.cells[column].clone())
             }
             _ if row.doubt == Some(Doubt::Comma) && self.differs(row) => None,
-            Some(Rule::ThreeWay) if row.doubt == Some(Doubt::Place) => None,
+            Some(Rule::ThreeWay) if matches!(row.doubt, Some(Doubt::Place | Doubt::Reading)) => {
+                None
+            }
             Some(Rule::Union) => {
                 let present = self.options(row).into_iter().filter_map(|it| row.cells[it].clone());
                 present.dedup().at_most_one().ok()

@@ -14,7 +14,8 @@
 //!
 //! Digits that cannot be one number, as in `1,2,3`, are never read as one. A header with as many
 //! commas as every other line makes them all separators. An unclear comma splits nothing, and no
-//! rule settles its row.
+//! rule settles its row. While the ancestor is visible, a text without other commas is read in the
+//! style of its other versions.
 //!
 //! Grading does not use this rule. It has its own, on which stored results depend.
 
@@ -79,6 +80,33 @@ impl Style {
             (false, true) if has_header(text) => Style::Headed,
             (false, true) => Style::Tight,
         }
+    }
+
+    /// The style of a value whose own commas leave some unclear, if `common` clears them all up.
+    /// Otherwise its own style.
+    pub(crate) fn among(text: &str, common: Option<Style>) -> Style {
+        let own = Style::of(text);
+        match common {
+            Some(common)
+                if own == Style::Unknown && !own.is_clear(text) && common.is_clear(text) =>
+            {
+                common
+            }
+            _ => own,
+        }
+    }
+
+    /// The style that a value shows for its other versions, if it has a separator.
+    pub(crate) fn shown_by(text: &str) -> Option<Style> {
+        let has_separator = grid(text).iter().any(|line| line.len() > 1);
+        has_separator.then(|| match Style::of(text) {
+            Style::Unknown | Style::Tight | Style::Headed => Style::Tight,
+            style @ (Style::Spaced | Style::Mixed) => style,
+        })
+    }
+
+    fn is_clear(self, text: &str) -> bool {
+        lines(text).into_iter().flat_map(|line| self.fields(line)).all(|field| !field.is_unclear)
     }
 
     /// Whether no separator has a space after it, as in a CSV file.

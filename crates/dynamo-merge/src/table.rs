@@ -9,7 +9,9 @@ use std::ops::Range;
 use dynamo_core::collections::Set;
 use itertools::Itertools;
 pub(crate) use result::{Outline, Place};
+pub(crate) use text::TextRule;
 
+use super::evidence::Evidence;
 use super::fingerprint;
 use super::lists::Lists;
 use super::order::moved;
@@ -27,6 +29,9 @@ const DEEPEST: usize = 8;
 pub(crate) struct Table {
     pub rows: Vec<Row>,
     pub lists: Lists,
+    pub text_rule: TextRule,
+    /// What the ancestor shows, if the value is a plain text and the user has not said how to read it.
+    pub evidence: Evidence,
     ids: Set<u64>,
     /// How many of the sources are siblings. A typed value follows them.
     siblings: usize,
@@ -102,10 +107,13 @@ impl Table {
         sources: usize,
         forks: Vec<Fork>,
         matchings: &[(String, Matching)],
+        text_rule: TextRule,
     ) -> Table {
         let mut table = Table {
             rows: Vec::new(),
             lists: Lists::new(matchings),
+            text_rule,
+            evidence: Evidence::None,
             ids: Set::new(),
             siblings,
             sources: (0..sources).sorted_by_cached_key(|it| texts[*it]).collect(),

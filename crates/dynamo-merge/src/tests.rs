@@ -14,6 +14,7 @@ use super::*;
 use crate::json::Matching;
 use crate::json::Matching::{Field, Position, Whole};
 
+mod ancestors;
 mod buttons;
 mod cards;
 mod places;

@@ -148,6 +148,15 @@ journey("comma-separated fields keep their columns, also in the text", async ({ 
   assert.equal(await submit(page), "Ada,Paris,guest");
 });
 
+journey("an open row offers the result of each reading", async ({ page }) => {
+  await merge(page, ["tea,eggs", "milk,tea"], "milk,eggs");
+  await expect(row(page, "field 1").getByRole("button")).toHaveText(["As items: tea", "As fields: tea,tea"]);
+  await clean(page, "the readings of a merge", { part: ".merge" });
+  await button(page, "As fields: tea,tea").press("Enter");
+  await expect(button(page, "Put merged value")).toBeFocused();
+  assert.equal(await submit(page), "tea,tea");
+});
+
 journey("a long result is whole without field-sizing, and dots are explained", async ({ page }) => {
   const address = (number) => JSON.stringify(JSON.stringify({ to: `${number} Long Meadow Lane, Apartment 12, Springfield, Illinois 62704, United States` }));
   const puts = [1, 2].map((client) => `at ${client}00ms c${client} put home ${address(client)} via n1`);

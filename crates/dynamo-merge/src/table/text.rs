@@ -1,11 +1,12 @@
 //! Compares plain texts by their items, or by their lines and fields.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use itertools::Itertools;
 
 use super::{Entries, Path, Reading, Shape, Table, cells};
-use crate::json::{Entry, Notation};
+use crate::evidence::{self, Evidence};
+use crate::json::{Entry, Matching, Notation};
 use crate::plain;
 use crate::plain::{FIELDS, ITEMS};
 use crate::row::{Doubt, Heading, RowKind};
@@ -14,18 +15,46 @@ use crate::separators::{Field, Style, lines};
 /// If so many fields do not tell a line of a table from the others, it is matched as a whole.
 const MOST_KEY_FIELDS: usize = 3;
 
+/// What decides how plain texts are read, unless the user does.
+#[derive(Clone, PartialEq)]
+pub(crate) enum TextRule {
+    /// The ancestor if one is visible, and otherwise the looks of the texts.
+    ByAncestor,
+    /// Only their looks.
+    ByLooks,
+    /// This matching, with a separator wherever a comma between bare digits may be one.
+    Split(Matching),
+}
+
 impl Table {
     /// Adds the rows of a whole value that is not JSON.
     pub(super) fn text(&mut self, texts: &[Option<&str>], path: &Path) -> Shape {
         let values = self.sources.iter().filter_map(|it| texts[*it]).collect_vec();
         let earlier = texts[self.sources.len()..].iter().flatten().copied().collect_vec();
-        let matching = self.lists.text(self.rows.len(), plain::matchings(&values, &earlier));
-        self.styles = texts.iter().map(|text| Style::of(text.unwrap_or_default())).collect();
         let has_lines = |texts: &[&str]| texts.iter().any(|text| lines(text).len() > 1);
-        let entries = if matching == FIELDS && (has_lines(&values) || has_lines(&earlier)) {
+        let is_multiline = has_lines(&values) || has_lines(&earlier);
+        self.styles = self.comma_styles(texts);
+        let mut offered = plain::matchings(&values, &earlier);
+        // The lines of a table are matched as items already.
+        let is_table = is_multiline && offered[0] == FIELDS;
+        if let TextRule::Split(matching) = &self.text_rule {
+            offered = vec![matching.clone()];
+        } else if self.text_rule == TextRule::ByAncestor && !is_table {
+            self.evidence = evidence::weigh(texts, &self.styles, &self.forks);
+        }
+        if self.evidence == Evidence::Items {
+            offered.sort_by_key(|matching| *matching != ITEMS);
+        }
+        let matching = self.lists.text(self.rows.len(), offered);
+        if self.lists.chosen.contains(&(String::new(), matching.clone())) {
+            self.evidence = Evidence::None;
+        }
+        let entries = if matching == FIELDS && is_multiline {
             self.keyed_lines(texts, path)
         } else if matching == FIELDS {
-            self.fields(texts, path)
+            let entries = self.fields(texts, path);
+            self.mark_ambiguous(&entries);
+            entries
         } else if matching == ITEMS && has_lines(&values) {
             self.whole_lines(texts, path)
         } else if matching == ITEMS {
@@ -35,6 +64,21 @@ impl Table {
             return Shape::Cells;
         };
         Shape::Entries(Box::new(entries))
+    }
+
+    /// How each column writes its commas. `2,3` does not show that, but its ancestor `1,2,3` does.
+    fn comma_styles(&self, texts: &[Option<&str>]) -> Vec<Style> {
+        let earlier = self.sources.len()..texts.len();
+        // A typed value has the last say, so that typing changes no sibling that is clear without it.
+        let sources = self.sources.iter().copied().sorted_by_key(|at| *at >= self.siblings);
+        let common = match self.text_rule {
+            TextRule::Split(_) => Some(Style::Tight),
+            TextRule::ByAncestor if !self.forks.is_empty() => {
+                earlier.chain(sources).find_map(|at| Style::shown_by(texts[at]?))
+            }
+            TextRule::ByAncestor | TextRule::ByLooks => None,
+        };
+        texts.iter().map(|text| Style::among(text.unwrap_or_default(), common)).collect()
     }
 
     fn items(&mut self, texts: &[Option<&str>], path: &Path) -> Entries {
@@ -135,6 +179,22 @@ impl Table {
                 let (_, part) = &entries.parts[*at];
                 self.rows[part.rows.start].doubt = Some(Doubt::Comma);
             }
+        }
+    }
+
+    /// Marks the columns into which siblings wrote the same text, if the values may also be items.
+    fn mark_ambiguous(&mut self, entries: &Entries) {
+        if self.evidence != Evidence::Undecided {
+            return;
+        }
+        let mut rows_by_text: BTreeMap<String, BTreeSet<usize>> = BTreeMap::new();
+        for (_, part) in &entries.parts {
+            for text in self.rows[part.rows.start].cells[..self.siblings].iter().flatten() {
+                rows_by_text.entry(text.clone()).or_default().insert(part.rows.start);
+            }
+        }
+        for row in rows_by_text.into_values().filter(|rows| rows.len() > 1).flatten() {
+            self.rows[row].doubt.get_or_insert(Doubt::Reading);
         }
     }
 

@@ -77,7 +77,7 @@ fn each_card_has_the_whole_of_a_text() {
             let source = |at| if draw((version + 3, at), 6) == 0 { version } else { 0 };
             format!("So: {}", (0..14).map(|at| words[draw((source(at), at), 9)]).join(""))
         });
-        let draft = by(Keep(0));
+        let draft = by(Keep(0)).matching("", plain::WORDS);
         let lines = fork(&texts.join("|"), &draft).lines(&draft);
         for (card, text) in [&texts[1], &texts[2], &texts[1]].into_iter().enumerate() {
             let phrases =

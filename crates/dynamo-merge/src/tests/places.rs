@@ -4,12 +4,12 @@ use super::super::plain::{FIELDS, ITEMS, WORDS};
 use super::super::separators::grid;
 use super::*;
 
-fn pressed(values: &str, rule: Rule) -> String {
+pub(super) fn pressed(values: &str, rule: Rule) -> String {
     outcome(values, &fork(values, &Draft::default()).applying(&Draft::default(), rule))
 }
 
 /// The draft that takes a sibling in each of the rows with these labels.
-fn choosing(values: &str, start: Draft, choices: &[(&str, usize)]) -> Draft {
+pub(super) fn choosing(values: &str, start: Draft, choices: &[(&str, usize)]) -> Draft {
     let table = fork(values, &start);
     choices.iter().fold(start, |draft, (label, column)| {
         let row = table.rows().iter().find(|row| row.label() == *label).expect(label);
@@ -141,7 +141,6 @@ fn three_way_leaves_open_what_it_cannot_place() {
         ("Ada, Ely, Rome | Ada, Oslo, Rome | Ada, Ely, Oslo", "open: Oslo"),
         ("{'t':['a','b']} | {'t':['a','c']} | {'t':['a','d']}", "open: t: c; t: d"),
         ("a,1\nb,2 | a,1 | a,1\nb,3", "open: b"),
-        ("Ada,36,40 | Ada,40,45 | Ada,36,50,x", "open: after “Ada,”"),
         // Here the sides do not compete for a place.
         ("a, b | a, c | a, c, d", "a, c, d"),
         ("a, b | b, c | b, d", "b, c, d"),

@@ -61,13 +61,16 @@ impl<T> Slot<T> {
 
 /// Asserts that Three-way gives the text with the edits of all siblings, and warns of nothing.
 fn assert_merges(siblings: usize, text: &dyn Fn(&[usize]) -> String) {
+    assert_merges_by(&by(ThreeWay), siblings, text);
+}
+
+fn assert_merges_by(draft: &Draft, siblings: usize, text: &dyn Fn(&[usize]) -> String) {
     let editors = (1..=siblings).collect_vec();
     let mut versions = vec![version(0, Some(&text(&[])), &[])];
     versions.extend(editors.iter().map(|it| version(*it, Some(&text(&[*it])), &[0])));
-    let draft = by(ThreeWay);
-    let table = compare(&versions, &editors, &draft);
-    assert_eq!(table.text(&draft).ok(), Some(Some(text(&editors))), "{versions:#?}");
-    assert_eq!(warnings(&table, &draft), [""; 0], "{versions:#?}");
+    let table = compare(&versions, &editors, draft);
+    assert_eq!(table.text(draft).ok(), Some(Some(text(&editors))), "{versions:#?}");
+    assert_eq!(warnings(&table, draft), [""; 0], "{versions:#?}");
 }
 
 /// Items that are kept, replaced, or removed or added beside one that is kept.
@@ -136,7 +139,12 @@ fn tables_keep_each_field_in_its_line_and_column() {
             let fields = fields.collect_vec();
             lines.push((exists, dice.name(), fields));
         }
-        assert_merges(siblings, &|editors| {
+        // In a single line, a text that recurs in another column by chance looks like a moved item.
+        let draft = match height {
+            1 => by(ThreeWay).matching("", plain::FIELDS),
+            _ => by(ThreeWay),
+        };
+        assert_merges_by(&draft, siblings, &|editors| {
             let kept = lines.iter().filter(|(exists, ..)| *exists.after(editors));
             let mut written = kept.map(|(_, name, fields)| {
                 format!("{name},{}", fields.iter().map(|field| field.after(editors)).join(","))

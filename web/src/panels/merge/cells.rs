@@ -1,6 +1,7 @@
 //! What a card shows in one line: a sibling's choice, or the result with its warnings.
 
-use dynamo_merge::{CardLine, Choice, Phrase, Remedy, Row, Warning, Wording};
+use dynamo_merge::{CardLine, Choice, Phrase, Reading, Remedy, Row, Start, Warning, Wording};
+use itertools::Itertools;
 use yew::prelude::*;
 
 use super::cards::Cards;
@@ -54,7 +55,8 @@ impl Cards<'_> {
     }
 
     pub(crate) fn result(&self, line: &CardLine) -> Html {
-        let mut parts = vec![Html::default(), Html::default(), self.warnings(line)];
+        let mut parts =
+            vec![Html::default(), Html::default(), self.warnings(line), self.readings(line)];
         if let Some(result) = &line.result {
             let row = line.row.map(|at| &self.comparison.rows()[at]);
             let editable = row.filter(|row| line.is_choice && row.is_editable());
@@ -91,6 +93,21 @@ impl Cards<'_> {
         let (draft, label) = (self.draft.clone(), list.label.clone());
         let on_choose = self.choose.reform(move |matching| draft.matching(&label, matching));
         html! { <MatchingField {list} {on_choose} /> }
+    }
+
+    /// A button for each way to read the siblings, which enters its result.
+    fn readings(&self, line: &CardLine) -> Html {
+        let button = |Reading { name, value }: &Reading| {
+            let next = self.draft.starting(Start::Typed(value.clone()));
+            let onclick = self.choose.reform(move |_: MouseEvent| {
+                // The button is about to go.
+                focus_first("#merge-put");
+                next.clone()
+            });
+            let label = format!("As {name}: {}", value.trim_end().lines().join(" ↵ "));
+            tag::button("link merge-reading", span("", label.into()), onclick)
+        };
+        line.readings.iter().map(button).collect()
     }
 
     pub(crate) fn warnings(&self, line: &CardLine) -> Html {

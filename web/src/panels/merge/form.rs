@@ -65,10 +65,11 @@ pub(crate) fn MergeTable(MergeTableProps { shown, merging, brief }: &MergeTableP
     let (unfolded, was_submitted) = (use_state_eq(Vec::new), use_state_eq(|| false));
     let visited_warnings = use_mut_ref(|| 0);
     let typed = draft.typed().map(String::from);
-    let compared = (draft.conflict, typed, draft.matchings.clone(), draft.hides_ancestor);
+    let reading = (draft.matchings.clone(), draft.hides_ancestor, draft.keeps_released_rows);
+    let compared = (draft.conflict, typed, reading.clone());
     let comparison = use_memo(compared, |_| merging.comparison());
     let rule = comparison.rule(draft);
-    let offered = (draft.conflict, rule, draft.matchings.clone(), draft.hides_ancestor);
+    let offered = (draft.conflict, rule, reading);
     let offer = use_memo(offered, |_| Offer::of(merging, &comparison));
     let puts = (0..ancestry.siblings.len()).map(|it| ancestry.sibling(it).put).collect_vec();
     let session = dispatch.session();
