@@ -156,6 +156,27 @@ fn most_values(search: &Search) -> usize {
     counts.into_iter().fold(1, usize::max).min(SIBLINGS)
 }
 
+/// The heading of a row of hashes, and the words beside it. A row of keys says which keys those
+/// are, because the headline may count those of other trees too.
+fn level_heading(level: &Level, is_known: bool, is_whole_tree: bool) -> (String, String) {
+    let differing = level.cells.iter().filter(|(_, differs)| *differs).count();
+    let skipped = level.cells.iter().filter(|(_, differs)| !differs || !is_known);
+    let skipped: usize = skipped.map(|(keys, _)| keys.len()).sum();
+    let scope = if is_whole_tree { "in this tree" } else { "in this branch" };
+    if !is_known {
+        let keys = if skipped > 0 { english::counted(skipped, "key") } else { String::new() };
+        ("Not compared".into(), keys)
+    } else if level.is_leaf {
+        let among =
+            if skipped > 0 { format!("of {} {scope}", level.cells.len()) } else { scope.into() };
+        (english::counted_as(differing, "key differs", "keys differ"), among)
+    } else {
+        let keys =
+            if skipped > 0 { english::counted(skipped, "key") + " skipped" } else { String::new() };
+        (english::counted_as(differing, "branch differs", "branches differ"), keys)
+    }
+}
+
 /// The class and the sign of two hashes that differ, are equal, or were not compared.
 fn look(differs: Option<bool>) -> (&'static str, &'static str) {
     match differs {
@@ -246,22 +267,8 @@ impl Painter<'_> {
             x += width;
         }
         self.canvas.add("skipped-keys", Shape::Dots { d: dots, size: 3.2 });
-        let skipped: usize =
-            cells.iter().filter(|it| !it.1 || !is_known).map(|it| it.0.len()).sum();
-        let has_skipped = skipped > 0;
-        let skipped = english::counted(skipped, "key");
-        let differing = cells.iter().filter(|it| it.1).count();
-        let (text, more) = match (is_known, level.is_leaf) {
-            (false, _) => ("Not compared".into(), skipped),
-            (_, true) => {
-                (english::counted_as(differing, "key differs", "keys differ"), skipped + " equal")
-            }
-            _ => (
-                english::counted_as(differing, "branch differs", "branches differ"),
-                skipped + " skipped",
-            ),
-        };
-        self.heading(y, Some(from.x), &text, if has_skipped { &more } else { "" });
+        let (text, more) = level_heading(level, is_known, self.search.levels.len() == 1);
+        self.heading(y, Some(from.x), &text, &more);
         next
     }
 

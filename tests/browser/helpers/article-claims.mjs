@@ -91,7 +91,7 @@ export const CLAIMS = {
       "The Merkle trees of n1 and n3 have different roots.": [/n1: \w+ ≠ n3: \w+\. The roots differ/],
     },
     {
-      "Only one branch differs, so the nodes skip 51 of the range’s 59 keys.": [/1 branch differs\. 51 keys skipped/, /1 stale key in 59/],
+      "Only one branch differs, so the nodes skip 51 of the range’s 59 keys.": [/1 branch differs\. 51 keys skipped/, /1 stale key in (this tree’s 59|59 shared) keys/],
       "That branch leads to the basket, and n3 receives milk, tea.": [/basket ≠/, /n3\. repaired\. B: milk, tea/],
     },
   ],

@@ -32,27 +32,47 @@ pub fn brief_headline(search: &Search, view: &View, events: usize) -> String {
     result(search, view, events, true)
 }
 
-/// The keys that the headline says were searched. If a number of keys would contradict that of
-/// the drawn tree, it counts trees instead.
-fn searched_keys(search: &Search) -> Option<usize> {
-    if !search.counts_one_tree || search.trees < 2 {
-        return Some(search.shared);
+/// What the headline says was searched. A repair has several exchanges, and an exchange several
+/// trees, so each count names its scope.
+enum Searched {
+    /// So many keys of the tree that is drawn, which has all differences.
+    DrawnTree(usize),
+    /// All keys that the two nodes share.
+    SharedKeys,
+    /// All their trees, because a number of keys would contradict that of the drawn tree.
+    SharedTrees,
+}
+
+impl Searched {
+    fn of(search: &Search) -> Searched {
+        if !search.counts_one_tree || search.trees < 2 {
+            return Searched::SharedKeys;
+        }
+        let is_drawn = |key| search.levels[0].cells.iter().any(|(keys, _)| keys.contains(key));
+        let shows_all_differences = search.levels.len() > 1
+            && search.overtaken == 0
+            && search.stale.iter().all(|(_, key)| is_drawn(key));
+        if shows_all_differences {
+            Searched::DrawnTree(search.keys())
+        } else {
+            Searched::SharedTrees
+        }
     }
-    let is_drawn = |key| search.levels[0].cells.iter().any(|(keys, _)| keys.contains(key));
-    let shows_all_differences = search.levels.len() > 1
-        && search.overtaken == 0
-        && search.stale.iter().all(|(_, key)| is_drawn(key));
-    shows_all_differences.then(|| search.keys())
+
+    fn words(&self, search: &Search) -> String {
+        match self {
+            Searched::DrawnTree(keys) => format!("this tree’s {}", english::counted(*keys, "key")),
+            Searched::SharedKeys => english::counted(search.shared, "shared key"),
+            Searched::SharedTrees => english::counted(search.trees, "shared tree"),
+        }
+    }
 }
 
 fn result(search: &Search, view: &View, events: usize, is_brief: bool) -> String {
     let [one, other] = search.nodes.map(|it| view.name(it));
-    let (found, keys) = (search.stale.len() + search.overtaken, searched_keys(search));
-    let shared = match keys {
-        Some(keys) => english::counted(keys, "key"),
-        None => english::counted(search.trees, "tree"),
-    };
-    let among = keys.map_or(shared.clone(), |keys| format!("{keys}"));
+    let found = search.stale.len() + search.overtaken;
+    let searched = Searched::of(search);
+    let scope = searched.words(search);
     match &search.exchange {
         None if let Some(text) = &search.prerequisite => text.clone(),
         None if search.is_being_written => "A write changes the hashes above its key".into(),
@@ -67,24 +87,26 @@ fn result(search: &Search, view: &View, events: usize, is_brief: bool) -> String
         {
             format!("Not repaired: {}’s disk is full", view.name(node))
         }
-        Some(_) if !search.is_over(events) => format!("{one} and {other} search {shared}"),
+        Some(_) if !search.is_over(events) => format!("{one} and {other} search {scope}"),
         Some(exchange @ Exchange { ended: Some((_, ExchangeEnd::Agreed)), .. }) => {
             let hashes = english::counted_as(exchange.hashes(), "hash", "hashes");
             let stale = english::counted(found, "stale key");
-            let trees = if keys.is_some() { String::new() } else { format!(" of {shared}") };
-            match found {
-                0 if keys.is_none() => {
-                    format!("{shared} with {} keys equal, checked with {hashes}", search.shared)
+            match (found, searched) {
+                (0, _) => {
+                    let keys = english::counted(search.shared, "shared key");
+                    format!("{keys} equal, checked with {hashes}")
                 }
-                0 => format!("{shared} equal, checked with {hashes}"),
-                2.. if keys.is_some_and(|keys| found >= keys) => {
-                    format!("This search had to copy all {shared}")
+                (2.., _) if found >= search.shared => {
+                    format!(
+                        "{one} and {other} had to copy all {} keys that they share",
+                        search.shared
+                    )
                 }
-                2.. if found >= search.shared => {
-                    format!("This search had to copy all {} keys{trees}", search.shared)
+                (2.., Searched::DrawnTree(keys)) if found >= keys => {
+                    format!("{one} and {other} had to copy all of {scope}")
                 }
-                _ if is_brief => format!("{stale} in {among}, {hashes}"),
-                _ => format!("{stale} in {among}, found with {hashes}"),
+                _ if is_brief => format!("{stale} in {scope}, {hashes}"),
+                _ => format!("{stale} in {scope}, found with {hashes}"),
             }
         }
         Some(_) => format!("The exchange of {one} and {other} broke off"),

@@ -238,7 +238,7 @@ impl Ending {
             }
             End::Repaired { keys } => {
                 format!(
-                    "The repair on {name} is complete: {} repaired in all.",
+                    "The repair on {name} is complete: its exchanges with all peers repaired {}.",
                     english::counted(keys, "key")
                 )
             }

@@ -237,7 +237,10 @@ pub(super) fn cost(it: &Narrator<'_>, by: Endpoint, with: NodeId, counts: [u32; 
         let ranges = view.compare_trees([node, with]);
         let all: usize = ranges.iter().map(|it| it.keys[0].max(it.keys[1])).sum();
         let purpose = if keys == 0 { "check".into() } else { format!("repair {keys} of") };
-        return format!("Anti-entropy compared {hashes} hashes to {purpose} {all} shared keys.");
+        let pair = it.names.list(&[by, with.into()]);
+        return format!(
+            "Anti-entropy compared {hashes} hashes to {purpose} {all} keys shared by {pair}."
+        );
     }
     let (by, with) = (it.names.endpoint(by), it.names.node(with));
     match keys {

@@ -66,7 +66,12 @@ pub fn first_clicks(session: &Session) -> Session {
     let (search, headline) = shown(&compared, Scope::Cluster);
     assert!(headline.starts_with("1 stale key in "), "{headline}");
     let keys: usize = search.levels[0].cells.iter().map(|(keys, _)| keys.len()).sum();
-    assert!(headline.contains(&format!(" in {keys}, ")), "{headline} over {keys} keys");
+    assert!(
+        [format!(" in this tree’s {keys} keys, "), format!(" in {keys} shared keys, ")]
+            .iter()
+            .any(|scope| headline.contains(scope)),
+        "{headline} over {keys} keys"
+    );
     assert_eq!(before.nodes, search.nodes);
     // A replica that was behind already is shown until then.
     let (first, _) = shown(&session, Scope::Cluster);
@@ -99,12 +104,46 @@ fn a_wipe_is_found_from_any_key_and_everything_is_copied() {
     assert!(!shown(&wiped, Scope::Key).0.differs(), "a lesson keeps to its key");
     let repaired = steps(&wiped, &[Compare]);
     let (search, headline) = shown(&repaired, Scope::Cluster);
-    assert_eq!(headline, format!("This search had to copy all {} keys", search.stale.len()));
+    let ([one, other], copied) = (search.nodes, search.stale.len());
+    assert_eq!(
+        headline,
+        format!("{one} and {other} had to copy all {copied} keys that they share")
+    );
     assert!(search.exchange.unwrap().bytes() > search.bytes);
     let restored = view(&repaired).nodes[&NodeId(3)].disk.len();
-    assert!(driver::caption(&repaired).ends_with(&format!(": {restored} keys repaired in all.")));
+    assert!(
+        driver::caption(&repaired).ends_with(&format!("with all peers repaired {restored} keys."))
+    );
     let (_, again) = shown(&steps(&repaired, &[Compare]), Scope::Cluster);
     assert!(again.contains("keys equal, checked with"), "{again}");
+}
+
+#[test]
+fn each_count_of_a_repair_says_what_it_covers() {
+    let few_keys = press(&played(&["c1 put basket milk"], Topic::AllKeys), UserInput::AddKeys(48));
+    let changed = driver::after_all(&few_keys, &["join n6", "decommission n2"]);
+    let repaired = steps(&changed.reduce(Select::Topic(Topic::Merkle)), &[Wipe, Compare]);
+    let sight = RingData::of(&repaired, repaired.playhead());
+    let (search, _) = shown(&repaired, Scope::Cluster);
+    let [one, other] = search.nodes;
+    let (in_tree, shared) = (search.keys(), search.shared);
+    let in_all = view(&repaired).nodes[&one].disk.len();
+    assert!(in_tree < shared && shared < in_all, "{in_tree}, {shared} and {in_all} keys");
+
+    let run = sight.run.get();
+    for width in [390.0, 600.0] {
+        let (_, text) =
+            search::described(&search, run.trace(), &sight.view, sight.events, (width, 400.0));
+        let headline = format!("{one} and {other} had to copy all {shared} keys that they share.");
+        assert!(text.starts_with(&headline), "{text}");
+        assert!(text.contains(&format!("{in_tree} keys differ. in this tree")), "{text}");
+    }
+    assert_eq!(
+        driver::caption(&repaired),
+        format!(
+            "The repair on {one} is complete: its exchanges with all peers repaired {in_all} keys."
+        )
+    );
 }
 
 #[test]
@@ -204,9 +243,9 @@ fn only_what_reaches_a_disk_is_shown_as_repaired() {
     assert!(
         driver::caption(&overlapping.reduce(Select::Mode(Mode::Key))).contains("135 keys on n2")
     );
-    for (session, start, absent) in [
+    for (session, present, absent) in [
         (steps(&full, &[Compare]), "Not repaired: n3’s disk is full", ". repaired"),
-        (overlapping, "This search had to copy all ", "equal"),
+        (overlapping, " had to copy all ", ". of "),
     ] {
         let (sight, (search, _)) =
             (RingData::of(&session, session.playhead()), shown(&session, Scope::Cluster));
@@ -217,7 +256,7 @@ fn only_what_reaches_a_disk_is_shown_as_repaired() {
             sight.events,
             (800.0, 500.0),
         );
-        assert!(text.starts_with(start) && !text.contains(absent), "{text}");
+        assert!(text.contains(present) && !text.contains(absent), "{text}");
     }
 }
 

@@ -124,7 +124,10 @@ fn undo_and_redo_name_recover_all() {
 fn a_repair_finishes_waits_or_fails() {
     let wiped = clicked(&[PUT, "wipe n3", "restart n3"]);
     let end = |lines| caption(&after_all(&wiped, lines));
-    assert_eq!(end(&["repair n3"]), "The repair on n3 is complete: 1 key repaired in all.");
+    assert_eq!(
+        end(&["repair n3"]),
+        "The repair on n3 is complete: its exchanges with all peers repaired 1 key."
+    );
     assert_eq!(
         end(&["fill n3", "repair n3"]),
         "The repair on n3 failed, because its disk was full."
