@@ -47,19 +47,18 @@
   /**
    * A script that gives start.js the compressed module. It keeps its own element, which leaves the
    * document when the page starts, so that a single file can copy it into another.
-   * @param {string} data in base64
-   * @param {string} decompress the source of a function from one stream to another
+   * @param {string} data the module with gzip, in base64
    */
-  const packedScript = (data, decompress) => `globalThis.packedProgram = { script: document.currentScript, decompress: ${decompress}, data: "${data}" };`;
+  const packedScript = (data) => `globalThis.packedProgram = { script: document.currentScript, data: "${data}" };`;
 
-  /** The packed script of the running page. A release build has one with xz; a browser can make only gzip. */
+  /** The packed script of the running page. A release build has it ready. */
   const moduleScript = async () => {
     const wasm = document.querySelector("meta[name=program]")?.getAttribute("data-wasm");
     const isRelease = document.querySelector("meta[name=program-size]") !== null;
     // A page that is one file names no module, because it contains the script.
     if (!wasm) return Reflect.get(globalThis, "packedProgram").script.text;
     if (isRelease) return (await download(`${wasm}.js`)).text();
-    return packedScript(await download(wasm).then(gzip).then(base64), '(stream) => stream.pipeThrough(new DecompressionStream("gzip"))');
+    return packedScript(await download(wasm).then(gzip).then(base64));
   };
 
   /**

@@ -193,12 +193,12 @@
     }
     // It stays out of the head, or package.js would copy the module twice.
     if (files.wasm) await script(`${files.wasm}.js`, root);
-    const { data, decompress } = globalThis.packedProgram;
+    const { data } = globalThis.packedProgram;
     // `Uint8Array.from` would take 300 ms longer.
     const binary = atob(data);
     const bytes = new Uint8Array(binary.length);
     for (let at = 0; at < bytes.length; at += 1) bytes[at] = binary.charCodeAt(at);
-    return new Response(decompress(new Blob([bytes]).stream()));
+    return new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream("gzip")));
   };
 
   /**
@@ -295,8 +295,7 @@
   if (options.has("theme")) root.dataset.theme = options.get("theme");
   try {
     // Whoever has been here goes on elsewhere.
-    const isInFirstChapter = ["", "open handoff\n"].includes(localStorage.getItem("dynamo.chapters") ?? "");
-    isPlain &&= location.hash !== "" || !localStorage.getItem("dynamo.lessons") && isInFirstChapter;
+    isPlain &&= location.hash !== "" || !localStorage.getItem("dynamo.lessons") && !localStorage.getItem("dynamo.chapters");
     if (!location.search) root.dataset.theme = localStorage.getItem("dynamo.theme") ?? "system";
   } catch {
     // Storage is blocked: nothing was chosen.

@@ -1,9 +1,8 @@
 // The program in the other forms that it is needed in: as a script, for pages that may load nothing
 // else, and with the whole page in one file.
-import { execFile } from "node:child_process";
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { promisify } from "node:util";
+import { gzipSync } from "node:zlib";
 import "../assets/package.js";
 import { DIST } from "./browser.mjs";
 
@@ -15,9 +14,10 @@ const icon = (name) => `data:image/svg+xml;base64,${Buffer.from(read(name)).toSt
 export const attachments = () => Object.fromEntries(dynamoPackage.ATTACHMENTS.map((name) => [name, read(name)]));
 
 /** Writes the module as a script, which `bundle` needs. */
-export async function packModule() {
+export function packModule() {
   const wasm = readdirSync(DIST).find((name) => name.endsWith(".wasm"));
-  await promisify(execFile)(process.execPath, [join(import.meta.dirname, "pack-module.mjs"), join(DIST, wasm)]);
+  const data = gzipSync(readFileSync(join(DIST, wasm)), { level: 9 }).toString("base64");
+  writeFileSync(join(DIST, `${wasm}.js`), dynamoPackage.packedScript(data));
 }
 
 /** Writes playground.html, the page as one file. */

@@ -88,7 +88,5 @@ test("the published scripts use no newer syntax or API", () => {
   assert.deepEqual(newerScript("JSON.parse(s).toSorted().findLast(f); Promise.any(a); structuredClone(a)"), []);
   const scripts = published(".js");
   assert.ok(scripts.length > 0);
-  // The xz decoder defines and calls a `dispose` of its own, which the linter takes for the new API.
-  const withoutOwn = (code) => code.includes("dispose(){") ? code.replaceAll("dispose()", "ownDispose()") : code;
-  assert.deepEqual(scripts.flatMap(([name, code]) => newerScript(withoutOwn(code)).map((it) => `${name}: ${it}`)), []);
+  assert.deepEqual(scripts.flatMap(([name, code]) => newerScript(code).map((it) => `${name}: ${it}`)), []);
 });

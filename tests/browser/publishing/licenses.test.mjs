@@ -10,7 +10,6 @@ import { DIST, opened } from "../helpers/support.mjs";
 const read = (name) => readFileSync(new URL(`../../../${name}`, import.meta.url), "utf8");
 const NOTICES = read("web/licenses/licenses.txt");
 const ADAPTER = read("web/assets/scorm.js");
-const DECODER_NOTICE = read("web/licenses/xz-decompress.txt");
 const inZip = (path, name = "licenses.txt") => Buffer.from(unzipSync(readFileSync(path))[name]).toString();
 
 function assertComplete(zip) {
@@ -43,14 +42,13 @@ journey("the site, the single files and the SCORM packages have the licences", {
   const files = [await download(page, button(page, "HTML file")), join(DIST, "playground.html")];
   const context = await browser.newContext({ offline: true });
   for (const file of files) {
-    assert.ok(readFileSync(file, "utf8").includes(DECODER_NOTICE));
     const offline = await context.newPage();
     await opened(offline, `file://${file}#lesson=gossip`);
     assert.equal(await underHelp(offline), NOTICES);
     await tool(offline, "Share");
     const zip = await download(offline, button(offline, "SCORM package"));
     assertComplete(zip);
-    assert.equal(inZip(zip, "playground.html").split(DECODER_NOTICE).length, 2, "It has the packed module once.");
+    assert.equal(inZip(zip, "playground.html").split(/globalThis\.packedProgram = \{ script: document\.currentScript, data: "H4sI/).length, 2, "It has the packed module once.");
   }
   await context.close();
 });
