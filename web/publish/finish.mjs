@@ -15,7 +15,7 @@ import { minifyScripts } from "./minify.mjs";
 import { writePreview } from "./preview.mjs";
 import { release } from "./release.mjs";
 import { reorderFunctions } from "./reorder.mjs";
-import { packLessons } from "./scorm.mjs";
+import { packageSize, packLessons } from "./scorm.mjs";
 
 const index = join(DIST, "index.html");
 const insert = (mark, text) => {
@@ -49,7 +49,7 @@ for (const name of readdirSync(DIST).filter((name) => name.endsWith(".wasm"))) {
 rehash(DIST, /\.wasm$/);
 // The module takes seconds, so it is compressed while the pictures are drawn.
 const compressed = compress(DIST, /\.wasm$/);
-const packed = packModule();
+packModule();
 joinFiles(/<link[^>]*stylesheet[^>]*>/g, "style-*.css", (name) => `<link rel="stylesheet" href="./${name}" />`);
 joinFiles(/<script[^>]* defer[^>]*><\/script>/g, "page-*.js", (name) => `<script defer src="./${name}"></script>`);
 await minifyScripts(DIST);
@@ -63,7 +63,9 @@ if (executable()) {
 } else {
   console.log("Chromium was not found, so the page, its embeds and the article have no static preview while the Wasm module loads.");
 }
-await packed;
+bundle();
+// Share states this size, also in the single file, which is therefore written again.
+insert("</title>", `$&<meta name="package-size" content="${await packageSize()}" />`);
 bundle();
 // After the single file, which has no manual beside it. web/src/platform/manual.rs reads the link.
 buildManual(join(DIST, "manual"));

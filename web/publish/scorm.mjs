@@ -7,6 +7,12 @@ import { attachments } from "./bundle.mjs";
 
 const LESSONS = join(import.meta.dirname, "..", "..", "crates", "dynamo-lessons", "lessons");
 
+/** @returns {Promise<number>} The size of a package without a lesson of its own, in bytes. */
+export async function packageSize() {
+  const zip = await dynamoPackage.scorm("", readFileSync(join(DIST, "playground.html")), "", attachments());
+  return zip.size;
+}
+
 export async function packLessons() {
   const playground = readFileSync(join(DIST, "playground.html"));
   mkdirSync(join(DIST, "scorm"), { recursive: true });

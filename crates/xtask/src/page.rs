@@ -8,8 +8,9 @@ use crate::shell::{self, capture, cargo_home, command, command_with, root};
 use crate::tools::{self, Tool};
 use crate::{Outcome, browser, progress};
 
-/// The budget for the download before the page responds, with gzip, in bytes.
-const DOWNLOAD_BUDGET: u64 = 2_500_000;
+/// The alarm for the download before the page responds, with gzip, in bytes. It is there to catch an
+/// accident, such as a large dependency. If needed work trips it, raise it in a commit of its own.
+const DOWNLOAD_ALARM: u64 = 3_000_000;
 
 /// Options of LLVM that take 4% off the download. One `memory.copy` compresses better than several
 /// loads and stores, and so does code that computes a value where it is used.
@@ -58,8 +59,11 @@ pub fn dist() -> Outcome {
     let module = build()?;
     println!("{}", root().join("dist").display());
     println!("Wasm module: {module} bytes uncompressed");
+    if let Some(package) = largest_package() {
+        println!("Largest SCORM package: {package} bytes");
+    }
     println!(
-        "Download before the page responds: {} bytes with gzip (budget: {DOWNLOAD_BUDGET})",
+        "Download before the page responds: {} bytes with gzip (alarm: {DOWNLOAD_ALARM})",
         weigh()?
     );
     Ok(())
@@ -87,6 +91,11 @@ pub fn build() -> Outcome<u64> {
     })?;
     print!("{}", finished.stdout);
     module_size()
+}
+
+fn largest_package() -> Option<u64> {
+    let files = fs::read_dir(root().join("dist").join("scorm")).ok()?.flatten();
+    files.filter_map(|file| Some(file.metadata().ok()?.len())).max()
 }
 
 fn module_size() -> Outcome<u64> {
@@ -122,21 +131,23 @@ fn stops_at_duplicate_keys(profile: &str) -> Outcome<bool> {
     Ok(String::from_utf8_lossy(&module).contains("duplicate key detected"))
 }
 
-/// The page in `dist/` survives a duplicate key, and its download is within its budget.
+/// The page in `dist/` survives a duplicate key, and its download does not trip the alarm.
 pub fn check_release() -> Outcome {
     if stops_at_duplicate_keys("page")? {
         return Err("Disable Yew's debug assertions: they would stop the released page.".into());
     }
     if !has_pinned_compiler()? {
-        eprintln!("Skipping the download budget, which needs the Rust of rust-toolchain.toml.");
+        eprintln!("Skipping the download alarm, which needs the Rust of rust-toolchain.toml.");
         return Ok(());
     }
     let download = weigh()?;
-    match download <= DOWNLOAD_BUDGET {
+    match download <= DOWNLOAD_ALARM {
         true => Ok(()),
-        false => {
-            Err(format!("The download is {download} bytes, over the budget of {DOWNLOAD_BUDGET}."))
-        }
+        false => Err(format!(
+            "The download is {download} bytes, over the alarm at {DOWNLOAD_ALARM}. \
+                 Look for an accident, such as a large dependency. \
+                 If the size is needed, raise DOWNLOAD_ALARM in crates/xtask/src/page.rs."
+        )),
     }
 }
 

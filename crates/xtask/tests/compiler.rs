@@ -6,7 +6,7 @@ use std::fs;
 use crate::install::Machine;
 
 #[test]
-fn only_the_pinned_compiler_has_the_options_of_llvm_and_the_download_budget() {
+fn only_the_pinned_compiler_has_the_options_of_llvm_and_the_download_alarm() {
     let toolchain = include_str!("../../../rust-toolchain.toml");
     let pinned = toolchain.split('"').nth(1).expect("a channel");
     for version in [pinned, "1.999.0"] {
@@ -28,7 +28,7 @@ fn only_the_pinned_compiler_has_the_options_of_llvm_and_the_download_budget() {
         let is_pinned = version == pinned;
         assert_eq!(flags.contains("llvm-args"), is_pinned, "{flags}");
         assert_eq!(
-            (success, output.contains("over the budget")),
+            (success, output.contains("over the alarm")),
             (!is_pinned, is_pinned),
             "{output}"
         );

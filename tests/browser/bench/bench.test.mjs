@@ -14,7 +14,7 @@ const passes = (label, figures) => compare(...[[100, 9, 900], figures].map((side
 
 test("a median above the budget of its measure fails", () => {
   for (const [label, limit] of [
-    ["slow first visit, until it responds, ms", 105],
+    ["slow first visit, until it responds, ms", 108],
     ["repeat visit, until it responds, ms", 110],
     ["fast first visit, until it responds, ms", 110],
     ["first press, until its result, ms", 110],

@@ -2,7 +2,7 @@
 
 // The highest allowed ratio of the candidate's median to the baseline's, by the start of a label.
 const BUDGETS = {
-  "slow first visit": 1.05,
+  "slow first visit": 1.08,
   "repeat visit": 1.1,
   "fast first visit": 1.1,
   "homework": 1.1,

@@ -6,6 +6,7 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use crate::adapters::files;
+use crate::kit::hooks::find;
 use crate::state::store::Dispatch;
 
 #[wasm_bindgen(js_namespace = dynamoPackage)]
@@ -15,6 +16,11 @@ extern "C" {
 
     #[wasm_bindgen(catch)]
     async fn scorm(title: &str, page: JsValue) -> Result<JsValue, JsValue>;
+}
+
+/// The size of a SCORM package in bytes, without its lesson. Only a published page knows it.
+pub(crate) fn scorm_size() -> Option<u32> {
+    find("meta[name=package-size]")?.get_attribute("content")?.parse().ok()
 }
 
 /// A file that plays a lesson without this site.
