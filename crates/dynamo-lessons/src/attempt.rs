@@ -8,7 +8,7 @@ use dynamo_sim::{Command, Moment, Run, Script, Time, TraceEvent};
 
 use crate::markdown::blocks;
 use crate::request::Request;
-use crate::requirement::{Condition, Requirement, Rules, contains};
+use crate::requirement::{Audience, Condition, Requirement, Rules, contains};
 use crate::results::{Found, Span};
 use crate::syntax::node_named;
 use crate::{Act, Block, Event, Goal, LessonStep, Target};
@@ -45,6 +45,16 @@ impl LessonStep {
 
     /// The same with an audit of the run.
     pub fn feedback_with(&self, run: &Run, until: Moment, audit: Option<&Audit>) -> Vec<Block> {
+        self.feedback_for(Audience::Student, run, until, audit)
+    }
+
+    pub(crate) fn feedback_for(
+        &self,
+        audience: Audience,
+        run: &Run,
+        until: Moment,
+        audit: Option<&Audit>,
+    ) -> Vec<Block> {
         let Some((goal, rules)) = self.exercise(run) else { return Vec::new() };
         let span = Span::new(run, &goal.solution, goal.from, until, audit);
         let results = results(&rules, &span);
@@ -63,7 +73,7 @@ impl LessonStep {
         });
         let text = match (unmet, rules.missing, awaited) {
             (Some(requirement), ..) | (_, None, Some(requirement)) => {
-                rules.feedback(requirement, &span)
+                rules.feedback(requirement, &span, audience)
             }
             (_, Some(text), _) => text.into(),
             _ => missing(&goal.target),

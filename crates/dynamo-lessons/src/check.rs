@@ -4,6 +4,7 @@ use dynamo_core::{ClientId, NodeId};
 use dynamo_sim::{Moment, Run, Script, Time};
 
 use crate::markdown::{Block, Inline, plain};
+use crate::requirement::Audience;
 use crate::{Act, End, Lesson, LessonStep, Problem, ReviewQuestion};
 
 /// A step has at most so many words.
@@ -111,7 +112,7 @@ fn why_unsolved(step: &LessonStep, script: &Script) -> Option<String> {
         return Some("expected a solution, such as `solution at 2s wipe n4`".into());
     }
     let run = Run::new(goal.solved(script));
-    let feedback = step.feedback(&run, run_end(&run));
+    let feedback = step.feedback_for(Audience::Author, &run, run_end(&run), None);
     let why: String =
         feedback.iter().flat_map(inlines).map(|it| plain(std::slice::from_ref(it))).collect();
     Some(format!("the solution does not reach the goal by the end of the script. {why}"))

@@ -4,7 +4,7 @@
 use dynamo_core::NodeId;
 use dynamo_sim::{Setup, Time};
 
-use crate::results::{Span, Wanted};
+use crate::results::{MISSING_ACTION, Span, Wanted};
 use crate::syntax::{moment, node_named, problem};
 use crate::{Problem, Target};
 
@@ -91,15 +91,30 @@ impl<'a> Rules<'a> {
         Ok(())
     }
 
-    /// The feedback on an unmet requirement. That on a command would give the solution away, so it
-    /// waits until the student has reached the outcome in another way.
-    pub(crate) fn feedback(&self, unmet: &Requirement, span: &Span) -> String {
-        let is_revealing =
-            unmet.message.is_none() && unmet.result().is_some_and(Wanted::is_command);
-        let is_missing = |it: &Wanted| is_revealing && !it.is_command() && !span.has(it);
+    /// The feedback on an unmet requirement. A missing outcome says more than a missing command, so
+    /// it comes first.
+    pub(crate) fn feedback(&self, unmet: &Requirement, span: &Span, audience: Audience) -> String {
+        let is_command = unmet.message.is_none() && unmet.result().is_some_and(Wanted::is_command);
+        let is_missing = |it: &Wanted| is_command && !it.is_command() && !span.has(it);
         let outcome = self.requirements.iter().find(|it| it.result().is_some_and(is_missing));
-        outcome.unwrap_or(unmet).feedback(span)
+        let requirement = outcome.unwrap_or(unmet);
+        if let Some(message) = requirement.message {
+            return message.into();
+        }
+        match audience {
+            Audience::Student if let Some(text) = requirement.shortfall(span) => text.into(),
+            Audience::Student | Audience::Author => requirement.demand(span),
+        }
     }
+}
+
+/// Who reads the feedback.
+#[derive(Clone, Copy)]
+pub(crate) enum Audience {
+    /// Learns what is not yet so. What to do is the solution, which only a tip gives away.
+    Student,
+    /// Learns what the requirement demands.
+    Author,
 }
 
 impl Requirement<'_> {
@@ -121,11 +136,32 @@ impl Requirement<'_> {
         }
     }
 
-    /// What a student is told if the requirement is unmet, in Markdown.
-    fn feedback(&self, span: &Span) -> String {
-        if let Some(message) = self.message {
-            return message.into();
+    /// What is not yet so, if the requirement's own words are a part of the solution. The words of an
+    /// outcome or of a prohibition are not.
+    fn shortfall(&self, span: &Span) -> Option<&'static str> {
+        if self.is_negated {
+            return None;
         }
+        Some(match &self.condition {
+            Condition::Result(wanted) if wanted.is_command() => span.command_shortfall(wanted),
+            Condition::Result(_) | Condition::Failed | Condition::Within(_) => return None,
+            Condition::Siblings(_) => "The get has returned too few siblings.",
+            Condition::Action(_) => MISSING_ACTION,
+            Condition::Request(_) => "The last request is not the one that the task asks for.",
+            Condition::Returns(_) => "The get has not returned the version that the task asks for.",
+            Condition::Value { .. } => "The value is not the one that the task asks for.",
+            Condition::Survives(_) | Condition::Stores(..) => {
+                "The nodes do not store what the task asks for."
+            }
+            Condition::Down(_)
+            | Condition::DownAtLeast(_)
+            | Condition::Slow(..)
+            | Condition::Weight(..) => "The nodes are not in the state that the task asks for.",
+        })
+    }
+
+    /// What the requirement demands, in Markdown.
+    fn demand(&self, span: &Span) -> String {
         let (subject, predicate) = match self.condition {
             Condition::Result(ref wanted) => return span.feedback(wanted, self.is_negated),
             Condition::Action(_) => ("Your actions", "include `{}`"),

@@ -156,6 +156,10 @@ fn example(field: &str) -> &'static str {
     }
 }
 
+/// What a student is told in place of the command that an attempt lacks.
+pub(crate) const MISSING_ACTION: &str =
+    "An action that the task asks for is missing, or has been undone.";
+
 /// The part of a run in which results count.
 pub(crate) struct Span<'a> {
     run: &'a Run,
@@ -215,7 +219,16 @@ impl<'a> Span<'a> {
         wanted.holds(&self.results(wanted), self.records.end)
     }
 
-    /// What a student is told while a line does not hold, in Markdown.
+    /// Why a line about a command does not hold, without naming that command.
+    pub(crate) fn command_shortfall(&self, wanted: &Wanted) -> &'static str {
+        match wanted.count(&self.results(wanted), self.records.end) {
+            0 => MISSING_ACTION,
+            count if count < wanted.different => "Your actions affect too few nodes so far.",
+            _ => "One of your actions came too early, so try it again now.",
+        }
+    }
+
+    /// What a line demands and what is true instead, in Markdown.
     pub(crate) fn feedback(&self, wanted: &Wanted, is_negated: bool) -> String {
         let Wanted { kind, phrase, .. } = wanted;
         let last = self.find(kind, wanted.key()).pop();

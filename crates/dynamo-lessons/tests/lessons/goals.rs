@@ -143,6 +143,8 @@ fn an_invalid_requirement_is_rejected_with_its_line() {
     assert!(error.starts_with("line 11: requirements need a goal"), "{error}");
 }
 
+const MISSING_ACTION: &str = "An action that the task asks for is missing, or has been undone.";
+
 fn feedback(lesson: &Lesson, step: usize, actions: &str) -> String {
     let run = run_with(&lesson.script, actions);
     match &lesson.steps[step - 1].feedback(&run, Moment::end_of(run.script().horizon()))[..] {
@@ -176,15 +178,24 @@ fn feedback_reports_a_forbidden_action_or_a_missing_event() {
 }
 
 #[test]
-fn a_requirement_without_a_message_has_a_default() {
+fn the_default_feedback_says_what_is_not_so_and_only_an_author_learns_what_to_do() {
     for (requirement, expected) in [
         ("not down n1", "Node n1 must not be down."),
-        ("down 3", "3 or more nodes must be down."),
-        ("action wipe n2", "Your actions must include wipe n2."),
+        ("down 3", "The nodes are not in the state that the task asks for."),
+        ("down n4", "The nodes are not in the state that the task asks for."),
+        ("stores n4 cart", "The nodes do not store what the task asks for."),
+        ("request via n3 r=1", "The last request is not the one that the task asks for."),
+        ("contains eggs", "The value is not the one that the task asks for."),
+        ("action wipe n2", MISSING_ACTION),
+        ("result command set w=1", MISSING_ACTION),
+        ("result partition", MISSING_ACTION),
     ] {
         let lesson = exercise("goal crashed", requirement).parse().expect(requirement);
         assert_eq!(feedback(&lesson, 1, ""), expected);
     }
+    let unsolvable = exercise("goal crashed\nsolution at 5s crash n3", "action wipe n2");
+    let problem = dynamo_lessons::unsolved(&unsolvable).expect("a problem").to_string();
+    assert!(problem.ends_with("Your actions must include wipe n2."), "{problem}");
 }
 
 #[test]

@@ -134,8 +134,8 @@ fn a_state_counts_only_while_it_lasts() {
     let behind = |more| format!("1s crash n2; 1s crash n3; 1s c1 put basket tea via n1; {more}");
     for (goal, actions, flaw) in [
         (TWO, "1s crash n1; 2s crash n2", ""),
-        (TWO, "1s crash n1; 2s crash n5", "true of 1."),
-        (TWO, "1s crash n1; 2s restart n1; 3s crash n2", "true of 1."),
+        (TWO, "1s crash n1; 2s crash n5", "too few nodes so far."),
+        (TWO, "1s crash n1; 2s restart n1; 3s crash n2", "too few nodes so far."),
         (THEN, "1s set w=3; 2s c1 put basket a", ""),
         (THEN, "1s c1 put basket a; 2s set w=3", "try it again now."),
         ("result up-to-date", &behind("2s restart n2; 2s restart n3"), ""),
