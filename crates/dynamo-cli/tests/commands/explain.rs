@@ -224,7 +224,7 @@ fn whatever_starts_is_told_to_end() {
         ),
         (
             "wipe n3 / restart n3 / repair n2",
-            &["synchronized cart on n3", "complete: 1 key repaired"],
+            &["synchronized cart on n3", "with all peers repaired 1 key"],
         ),
         (
             "wipe n3 / restart n3 / fill n3 / repair n3",

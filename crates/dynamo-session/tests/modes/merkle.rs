@@ -105,10 +105,7 @@ fn a_wipe_is_found_from_any_key_and_everything_is_copied() {
     let repaired = steps(&wiped, &[Compare]);
     let (search, headline) = shown(&repaired, Scope::Cluster);
     let ([one, other], copied) = (search.nodes, search.stale.len());
-    assert_eq!(
-        headline,
-        format!("{one} and {other} had to copy all {copied} keys that they share")
-    );
+    assert_eq!(headline, format!("{one} and {other} had to copy all of this tree’s {copied} keys"));
     assert!(search.exchange.unwrap().bytes() > search.bytes);
     let restored = view(&repaired).nodes[&NodeId(3)].disk.len();
     assert!(

@@ -27,5 +27,5 @@ fn lessons_reopen_as_steps_and_are_shared_as_the_same_text() {
         assert_eq!(markdown(&SharedRun::play(reopened)), text, "{name}");
         kinds.extend(saved.index().steps.all().iter().map(|step| format!("{:?}", step.subject)));
     }
-    assert_eq!(kinds.len(), 68, "every kind of step has a sample: {kinds:?}");
+    assert_eq!(kinds.len(), 69, "every kind of step has a sample: {kinds:?}");
 }
