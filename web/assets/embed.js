@@ -275,8 +275,23 @@ if (globalThis.customElements && !customElements.get("dynamo-playground")) {
       this.#abort("The figure was removed or loaded again.");
     }
 
+    /**
+     * The name by which the embed finds its reader's commands after Back or a reload; see
+     * web/src/platform/embed_identity.rs.
+     * @param {boolean} isReplacement whether the iframe replaces an earlier one, and so starts afresh
+     */
+    #frameName(isReplacement) {
+      const index = [...document.querySelectorAll("dynamo-playground")].indexOf(this);
+      // An element in a shadow tree has no position in the document.
+      if (index < 0) return "";
+      // Some sites keep the path of a page in the hash.
+      const page = location.pathname + location.search + (location.hash.startsWith("#/") ? location.hash : "");
+      return `${isReplacement ? "dynamo-changed-embed" : "dynamo-embed"} ${location.origin}${page} ${index}`;
+    }
+
     // A new iframe, because a new `src` would add an entry to the host's history.
     #load(file = "") {
+      const isRetry = file !== "";
       // The host's page was sent in place of the playground (see `onload`), and must not nest further.
       if (location.search.startsWith("?embed") && frameElement?.slot === "frame") return;
       this.#unload();
@@ -302,6 +317,7 @@ if (globalThis.customElements && !customElements.get("dynamo-playground")) {
       const old = this.querySelector(":scope > iframe[slot=frame]");
       this.#frame = Object.assign(document.createElement("iframe"), {
         src,
+        name: this.#frameName(Boolean(this.#frame) && !isRetry),
         allow: "fullscreen; clipboard-write",
         slot: "frame",
         // For a folder, a dev server such as Vite's sends the host's own page. The file is not the

@@ -7,6 +7,7 @@ pub(crate) mod article;
 mod blob_writer;
 pub(crate) mod clock;
 pub(crate) mod embed_code;
+pub(crate) mod embedded_run;
 pub(crate) mod files;
 pub(crate) mod history;
 pub(crate) mod library;

@@ -35,7 +35,7 @@
 //!   loaded the Wasm module. The module then replays what the visitor has clicked meanwhile. The
 //!   site relies on HTTP compression, because a browser can then compile the module while it
 //!   downloads. The single file and embeds without an origin cannot fetch it, so they get a script
-//!   with the xz-compressed module and its decoder (`web/publish/pack-module.mjs`).
+//!   with the compressed module (`web/publish/bundle.mjs`).
 //!   `web/publish/finish.mjs` adds the static rendering, the content security policy, the single
 //!   file, the SCORM packages and the manual to Trunk's output.
 //!

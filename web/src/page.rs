@@ -63,6 +63,7 @@ pub(crate) fn App() -> Html {
     history::use_history(&session, &dispatch);
     reload::use_reload(&session, &dispatch);
     upkeep::use_import(&dispatch);
+    upkeep::use_freed_room(&dispatch);
     upkeep::use_persistence(&session, &dispatch);
     api::use_scripts(&dispatch, crate::views::diagram);
     use_early_press(&dispatch);

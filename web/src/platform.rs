@@ -3,6 +3,7 @@
 pub(crate) mod clipboard;
 pub(crate) mod controls;
 pub(crate) mod date;
+pub(crate) mod embed_identity;
 pub(crate) mod frame;
 pub(crate) mod location;
 pub(crate) mod manual;

@@ -86,7 +86,7 @@
 //! | `course` | Topics, search and progress, and the paging, exercises and grading of lessons. `outline` converts between a lesson file and a script whose comments hold the questions. |
 //! | `document` | The open script with its branches, replays, Undo and playhead. Only `Document::apply` writes the script. Each line has an ID beside it (`step_ids.rs`), under which an unapplied edit is kept. |
 //! | `session` | Only coordination: groups the state by lifetime, and routes each subject of actions to the folders above. Commands enter in `input.rs`. |
-//! | `storage` | Stored documents, and students' attempts (`homework.rs`). `workspace` saves each new session before it is shown. Store other data about a document under a key `KIND.ID`, so that it is deleted and restored with the document. Versions 0.2.x share the storage and evict their own keys, so those are only imported. |
+//! | `storage` | Stored documents, and students' attempts (`homework.rs`). `workspace` saves each new session before it is shown. Store other data about a document under a key `KIND.ID`, so that it is deleted and restored with the document. What the browser refuses waits in the tab (`workspace/room.rs`). Versions 0.2.x share the storage and evict their own keys, so those are only imported. |
 //! | `shown` | What components read: the ring's shapes, an exercise's controls, the health chart's data |
 //! | `host` | The commands that the page around an embed gives, their queue, and the results that it receives |
 //! | `files`, `address` | What a file or an address opens, the address of a session, and the entries of the browser's history |

@@ -247,12 +247,10 @@ fn a_practice_set_continues_at_its_first_open_problem_until_it_is_complete() {
     let mut results = Results { step: 1, ..Results::default() };
     let resumed = |results: &Results| {
         let study = practice_link::fresh(set, 7, 0);
-        let stored = [("gossip", "{}"), (&*study.id, &*results.written(&study))];
-        let (resumed, step) = drill::unfinished(Some(set), stored)?;
-        assert!(drill::unfinished(None, stored).is_some());
-        assert!(drill::unfinished("clocks:3".parse().ok(), stored).is_none());
-        assert_eq!(resumed.id, study.id);
-        Some(step)
+        assert_eq!(drill::UnfinishedSet::read("gossip", "{}"), None);
+        let unfinished = drill::UnfinishedSet::read(&study.id, &results.written(&study))?;
+        assert_eq!(unfinished.study().id, study.id);
+        Some(unfinished.step)
     };
     results.note(1, true, None);
     assert_eq!(resumed(&results), Some(1));

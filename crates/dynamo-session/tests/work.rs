@@ -6,9 +6,11 @@ mod attempts;
 mod authored;
 mod belongings;
 pub mod browser;
+mod copies;
 mod drafts;
 mod edits;
 mod embedded;
+mod embedded_run;
 mod exit;
 mod free_play;
 mod hand_in;
@@ -19,6 +21,8 @@ mod random;
 mod released;
 mod reloads;
 mod removal;
+mod room;
+mod screen;
 mod students;
 mod unapplied;
 mod withholding;
@@ -89,7 +93,9 @@ fn all_runs_stay_and_so_does_free_play() {
     let mut tab = Tab::first();
     tab.command(PUT).title("Week 7").act(Navigate::Reset).command("crash n1");
     for number in 0..12 {
-        tab.follow(EXAMPLE).command(&format!("c1 put basket v{number}"));
+        let mut link = Session::default().link();
+        link.script.setup.seed = Seed(number);
+        tab.act(Navigate::OpenLink(Box::new(link))).command(&format!("c1 put basket v{number}"));
     }
     assert_eq!(titles(&tab)[12..], ["crash n1", "Week 7"]);
     assert!(tab.list()[11].entry.text.contains("\"v0\""));
@@ -276,8 +282,10 @@ fn runs_are_named_after_their_keys_and_values_and_copies_are_numbered() {
     assert!(names[0].ends_with("xx…”") && names[0].len() < 60, "{}", names[0]);
     assert_eq!(names[1], "put basket “milk”, c1 get, c1 get cart");
     let link = tab.title("Week 1").session.link();
-    for name in ["Week 1 (your copy)", "Week 1 (your copy 2)"] {
-        tab.act(Navigate::OpenLink(Box::new(link.clone()))).command(PUT).act(Action::Undo);
+    let mut later = link.clone();
+    later.script.setup.seed = Seed(7);
+    for (link, name) in [(link, "Week 1 (your copy)"), (later, "Week 1 (your copy 2)")] {
+        tab.act(Navigate::OpenLink(Box::new(link))).command(PUT).act(Action::Undo);
         assert_eq!(tab.command(PUT).editing(), Some(name));
         assert_eq!(tab.list()[0].entry.name(), name);
     }

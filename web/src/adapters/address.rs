@@ -12,7 +12,7 @@ use dynamo_session::tour::chapter::{free_play, tour_cluster};
 use dynamo_session::trace::shared::without_waiting;
 use dynamo_sim::Setup;
 
-use crate::adapters::{library, reload};
+use crate::adapters::{embedded_run, library, reload};
 use crate::platform::controls::ControlSet;
 use crate::platform::location::{Form, base, hash, packaged_lesson, parameter, repaired};
 use crate::platform::{progress, random};
@@ -31,7 +31,7 @@ pub(crate) fn asked(hash: &str) -> Option<Action> {
 fn home() -> Option<Action> {
     let is_plain = Form::of_the_address() == Form::Page && hash().is_empty();
     Some(match is_plain.then(progress::read).filter(|progress| !progress.is_free())?.next()? {
-        Next::Chapter(chapter) => Action::Touring(Touring::Chapter(chapter)),
+        Next::Chapter(chapter) => progress::continuing(chapter).into(),
         Next::Lesson(entry, step) => lesson(&entry.name, step),
     })
 }
@@ -45,7 +45,7 @@ pub(crate) fn session() -> (Session, Workspace) {
             without_waiting(|| reload::resumed(begun(free_play()), &mut workspace, with_address))
         }
         Form::Paper => with_address(begun(free_play())),
-        Form::Embed => embedded(),
+        Form::Embed => embedded_run::resumed(embedded(), &mut workspace),
     };
     (workspace.commit(session), workspace)
 }

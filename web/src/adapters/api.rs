@@ -18,7 +18,7 @@ use wasm_bindgen::prelude::*;
 use yew::prelude::*;
 
 use crate::adapters::pictures::Diagrams;
-use crate::adapters::{animation, pictures};
+use crate::adapters::{animation, embedded_run, pictures};
 use crate::platform::frame::object;
 use crate::state::store::Dispatch;
 
@@ -62,6 +62,12 @@ fn whole(number: f64, name: &str, most: f64) -> Result<u64, JsValue> {
 }
 
 impl Dynamo {
+    /// The page, for a script that changes its run or its moment.
+    fn directed(&self) -> &Dispatch {
+        embedded_run::yield_to_host(&self.page);
+        &self.page
+    }
+
     /// The session after every action so far, at the moment that it was opened at.
     fn session(&self) -> Rc<Session> {
         self.page.catch_up();
@@ -77,7 +83,7 @@ impl Dynamo {
     /// Opens a run from its text, with its branches if it has some.
     pub fn open(&self, text: &str) -> Result<(), JsValue> {
         let saved: Saved = parse(text)?;
-        self.page.dispatch_now(Navigate::Open(Box::new(saved)));
+        self.directed().dispatch_now(Navigate::Open(Box::new(saved)));
         // A program expects the whole run when this returns.
         while self.session().is_loading() {
             self.page.dispatch_now(Clock::LoadOn);
@@ -112,7 +118,7 @@ impl Dynamo {
                 ))
             })?,
         };
-        self.page.dispatch_now(Branching::Switch(place));
+        self.directed().dispatch_now(Branching::Switch(place));
         Ok(())
     }
 
@@ -134,7 +140,7 @@ impl Dynamo {
         let time = Time(whole(micros, "micros", most)?);
         let after = whole(after.unwrap_or(0.0), "after", f64::from(u32::MAX))?;
         let after = u32::try_from(after).map_err(|_| error("after: too large"))?;
-        self.page.dispatch_now(Jump::PauseAt(Moment { time, after }));
+        self.directed().dispatch_now(Jump::PauseAt(Moment { time, after }));
         Ok(())
     }
 
@@ -192,7 +198,7 @@ impl Dynamo {
 
     /// Applies a command at the current moment, written as in a script: `crash n3`.
     pub fn act(&self, line: &str) -> Result<(), JsValue> {
-        self.page.replace(host::act_verbatim(&self.session(), line).map_err(error)?);
+        self.directed().replace(host::act_verbatim(&self.session(), line).map_err(error)?);
         Ok(())
     }
 

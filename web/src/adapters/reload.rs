@@ -21,7 +21,7 @@ use web_sys::{
 use yew::prelude::*;
 
 use crate::kit::hooks::use_window_event;
-use crate::platform::{location, storage};
+use crate::platform::{location, presentation, storage};
 use crate::state::store::Dispatch;
 
 /// In storage: the mode of the stage, then the text of the [`Screen`].
@@ -100,6 +100,25 @@ pub(crate) fn resumed(
     }
     let (session, is_same) = workspace.start(begun, &hash, arrival(&hash));
     IS_RESUMED.set(is_same);
+    let mut session = with_view(session, is_same, section, with_address);
+    if is_same {
+        session = workspace.resume_screen(session);
+    }
+    if session.is_lecture() {
+        // Full screen needs a gesture, so the slide fills the window.
+        presentation::set_layout(true);
+    }
+    session
+}
+
+/// Restores the mode and the layers of a page that `is_same` as the one that closed. Any other page
+/// gets those of its address.
+fn with_view(
+    session: Session,
+    is_same: bool,
+    section: Option<Tool>,
+    with_address: fn(Session) -> Session,
+) -> Session {
     // A lesson starts again at its step.
     let is_restored = is_same && session.document.study().is_none();
     if is_restored && let Some(screen) = stored_screen() {

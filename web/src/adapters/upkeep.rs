@@ -1,4 +1,5 @@
-//! Protects the stored documents: from the releases that evict them, and from the browser.
+//! Protects the stored documents: from the releases that evict them, from the browser, and from a
+//! full storage.
 
 use dynamo_session::session::Session;
 use gloo_render::request_animation_frame;
@@ -7,6 +8,7 @@ use js_sys::{Array, Function, Promise, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
 use yew::prelude::*;
 
+use crate::kit::hooks::use_window_event;
 use crate::platform::location::is_embedded;
 use crate::state::store::Dispatch;
 
@@ -24,6 +26,18 @@ pub(crate) fn use_import(dispatch: &Dispatch) {
             Timeout::new(0, move || dispatch.workspace().import_documents()).forget();
         });
         move || drop(frame)
+    });
+}
+
+/// Stores what the browser has refused when another tab changes the storage, which may make room.
+#[hook]
+pub(crate) fn use_freed_room(dispatch: &Dispatch) {
+    let dispatch = dispatch.clone();
+    use_window_event("storage", move |_| {
+        let has_unsaved = dispatch.workspace().has_unsaved();
+        if has_unsaved {
+            dispatch.change(&|workspace, session| workspace.store_unsaved(session));
+        }
     });
 }
 

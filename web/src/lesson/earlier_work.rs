@@ -9,13 +9,14 @@ use dynamo_session::storage::homework::{HomeworkAttempt, ResumeQuestion};
 use dynamo_sim::english;
 use yew::prelude::*;
 
-use crate::kit::hooks::use_window_event;
+use crate::kit::hooks::{focus_first, use_window_event};
 use crate::kit::tag;
 use crate::platform::date;
 use crate::state::store::{Dispatch, use_dispatch};
 
 const TITLE: &str = "Continue earlier work?";
-const ADVICE: &str = "This device has work on this assignment. If it is not yours, start your own. Nothing is deleted.";
+const DELETION: &str = "This deletes its name and answers for good. It still counts as an attempt.";
+const ADVICE: &str = "This device has work on this assignment. If it is not yours, start your own, which deletes nothing.";
 
 /// The question, unless a gallery covers its lesson.
 pub(crate) fn question(dispatch: &Dispatch, session: &Session) -> Option<Rc<ResumeQuestion>> {
@@ -54,6 +55,9 @@ pub(crate) struct EarlierWorkProps {
 pub(crate) fn EarlierWork(EarlierWorkProps { question, can_leave }: &EarlierWorkProps) -> Html {
     let dispatch = &use_dispatch();
     let ResumeQuestion { study, attempts } = &**question;
+    let card = |attempt: &HomeworkAttempt| {
+        html! { <AttemptCard key={attempt.key()} study={study.clone()} attempt={attempt.clone()} /> }
+    };
     let Some((latest, earlier)) = attempts.split_first() else { return Html::default() };
     let start = answer(dispatch, None);
     let leave = dispatch.callback::<MouseEvent>(Action::Read(Reader::Leaves));
@@ -63,11 +67,11 @@ pub(crate) fn EarlierWork(EarlierWorkProps { question, can_leave }: &EarlierWork
                 <p class="hint">{ &study.lesson.title }</p>
                 <h1 tabindex="-1" data-focus="earlier-work">{ TITLE }</h1>
                 <p>{ ADVICE }</p>
-                { attempt_card(dispatch, study, latest) }
+                <>{ card(latest) }</>
                 { tag::button("button", "Start as another student", start) }
                 if !earlier.is_empty() {
                     <h2>{ "Other attempts" }</h2>
-                    { for earlier.iter().map(|attempt| attempt_card(dispatch, study, attempt)) }
+                    <>{ for earlier.iter().map(card) }</>
                 }
                 if *can_leave { { tag::button("link", "Leave for free play", leave) } }
             </div>
@@ -75,8 +79,18 @@ pub(crate) fn EarlierWork(EarlierWorkProps { question, can_leave }: &EarlierWork
     }
 }
 
-/// Whose attempt it is, when it was changed, and the button that continues it.
-fn attempt_card(dispatch: &Dispatch, study: &Study, attempt: &HomeworkAttempt) -> Html {
+#[derive(PartialEq, Properties)]
+struct AttemptCardProps {
+    study: Study,
+    attempt: HomeworkAttempt,
+}
+
+/// Whose attempt it is, when it was changed, and the buttons that continue and delete it.
+#[component]
+fn AttemptCard(AttemptCardProps { study, attempt }: &AttemptCardProps) -> Html {
+    let dispatch = &use_dispatch();
+    // The attempt may be another student's, so Delete asks first.
+    let is_asking = use_state_eq(|| false);
     let number = format!("Attempt {}", attempt.number.unwrap_or(1));
     let title = match &attempt.handed_in_as {
         Some(name) => format!("{number}, handed in as {name}"),
@@ -84,17 +98,47 @@ fn attempt_card(dispatch: &Dispatch, study: &Study, attempt: &HomeworkAttempt) -
     };
     let tasks = english::counted(study.tasks.len(), "task");
     let done = format!("{} of {tasks} done", attempt.tasks_done(study));
-    let label = format!("Continue: {title}");
-    let onclick = answer(dispatch, Some(attempt.clone()));
+    let toggle = {
+        let is_asking = is_asking.clone();
+        Callback::from(move |_: MouseEvent| is_asking.set(!*is_asking))
+    };
     html! {
         <div class="work-row">
             <div class="work-text">
-                <b>{ title }</b>
+                <b>{ &title }</b>
                 <p class="hint">{ done }{ date::after_dot(attempt.changed, false) }</p>
             </div>
-            <button type="button" class="button" aria-label={label} {onclick}>{ "Continue" }</button>
+            <div class="actions">
+                <button type="button" class="button" aria-label={format!("Continue: {title}")}
+                    onclick={answer(dispatch, Some(attempt.clone()))}>{ "Continue" }</button>
+                <button type="button" class="button is-quiet" aria-label={format!("Delete: {title}")}
+                    aria-expanded={is_asking.to_string()} onclick={toggle.clone()}>{ "Delete" }</button>
+            </div>
+            if *is_asking {
+                <div class="attempt-deletion">
+                    <p role="alert">{ DELETION }</p>
+                    <div class="actions">
+                        { tag::button("button is-main", "Delete for good", delete(dispatch, attempt)) }
+                        { tag::button("button", "Keep it", toggle) }
+                    </div>
+                </div>
+            }
         </div>
     }
+}
+
+/// The click handler that deletes an attempt.
+fn delete(dispatch: &Dispatch, attempt: &HomeworkAttempt) -> Callback<MouseEvent> {
+    let dispatch = dispatch.clone();
+    let attempt = attempt.clone();
+    Callback::from(move |_| {
+        // The card is about to go, and would take the focus with it.
+        focus_first(".earlier-work h1");
+        dispatch.change(&|workspace, session| {
+            let next = workspace.homework.delete_attempt(session, &attempt);
+            workspace.store_unsaved(&next)
+        });
+    })
 }
 
 /// The click handler that continues an attempt, or else starts a new one.

@@ -4,6 +4,7 @@ mod link;
 
 use dynamo_lessons::practice::PracticeSet;
 use dynamo_session::address::{self, practice_link};
+use dynamo_session::course::drill::UnfinishedSet;
 use dynamo_session::course::progress::Next;
 use dynamo_session::course::study::Study;
 use dynamo_session::session::{Action, Navigate, Touring};
@@ -33,13 +34,11 @@ pub(crate) fn open(dispatch: &Dispatch, next: Next) -> Callback<MouseEvent> {
                 let left = dispatch.session().reduce(Touring::Return).suggestion();
                 let is_left =
                     left.is_some_and(|next| next.chapter == *chapter && !next.step.ends_chapter());
-                if is_left {
-                    Action::Touring(Touring::Return)
-                } else if let Some(question) = progress::read().stop(*chapter) {
-                    Action::Touring(Touring::Continue(*chapter, question.into()))
+                Action::Touring(if is_left {
+                    Touring::Return
                 } else {
-                    Action::Touring(Touring::Chapter(*chapter))
-                }
+                    progress::continuing(*chapter)
+                })
             }
         });
     })
@@ -49,13 +48,18 @@ pub(crate) fn open(dispatch: &Dispatch, next: Next) -> Callback<MouseEvent> {
 pub(crate) fn link_to_practice(dispatch: &Dispatch, set: PracticeSet) -> Link {
     let dispatch = dispatch.clone();
     let on_open = Callback::from(move |_| {
-        let unfinished = dispatch.workspace().homework.unfinished_practice(Some(set));
-        match unfinished {
-            Some((study, step)) => dispatch.dispatch(Navigate::Study(Box::new(study), step)),
+        let all = dispatch.workspace().homework.unfinished_practice();
+        match all.iter().find(|unfinished| unfinished.set == set) {
+            Some(unfinished) => continue_practice(&dispatch, unfinished),
             None => open_new_problems(&dispatch, set),
         }
     });
     Link { fragment: format!("practice={set}"), on_open }
+}
+
+/// Opens a set at its first open problem.
+pub(crate) fn continue_practice(dispatch: &Dispatch, unfinished: &UnfinishedSet) {
+    dispatch.dispatch(Navigate::Study(Box::new(unfinished.study()), unfinished.step));
 }
 
 /// Opens new problems of a set, as the reader's own practice.

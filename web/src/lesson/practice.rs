@@ -1,7 +1,7 @@
 //! The form for a practice set: how many problems of each kind.
 
 use dynamo_lessons::practice::{MAX_PER_KIND, PracticeSet, ProblemKind};
-use dynamo_session::session::Navigate;
+use dynamo_session::course::drill::UnfinishedSet;
 use yew::prelude::*;
 
 use super::onward;
@@ -39,18 +39,22 @@ pub(crate) fn PracticeForm(props: &PracticeFormProps) -> Html {
         };
         html! { <button type="button" {class} disabled={set.entries().next().is_none()} {onclick}>{ name }</button> }
     };
-    let continuation = continue_button(&dispatch);
-    let start_class = if continuation.is_some() { "button" } else { "button is-main" };
+    let unfinished = dispatch.workspace().homework.unfinished_practice();
     html! {
         <div class="practice-form">
             <div class="practice-lead">
                 { tag::heading("Exam-style problems") }
                 <p>{ "They are newly generated each time, and a run explains each answer." }</p>
                 <p class="actions">
-                    { continuation.unwrap_or_default() }
-                    { button("Start", start_class, Callback::noop()) }
+                    { button("Start", "button is-main", Callback::noop()) }
                     { button("Assign to a class", "button", props.on_share.clone()) }
                 </p>
+                if !unfinished.is_empty() {
+                    <section class="practice-unfinished" aria-labelledby="unfinished-sets">
+                        <h4 id="unfinished-sets">{ "Unfinished sets" }</h4>
+                        { for unfinished.iter().map(|set| unfinished_row(&dispatch, *set)) }
+                    </section>
+                }
             </div>
             <fieldset>
                 <legend>{ "How many of each kind" }</legend>
@@ -60,12 +64,19 @@ pub(crate) fn PracticeForm(props: &PracticeFormProps) -> Html {
     }
 }
 
-/// The way back to a set that was left half done.
-fn continue_button(dispatch: &Dispatch) -> Option<Html> {
-    let (study, step) = dispatch.workspace().homework.unfinished_practice(None)?;
-    let label = format!("Continue: problem {} of {}", step + 1, study.tasks.len());
-    let onclick = dispatch.callback::<MouseEvent>(Navigate::Study(Box::new(study), step));
-    Some(tag::button("button is-main", label, onclick))
+/// A set that was left half done, and the way back to it.
+fn unfinished_row(dispatch: &Dispatch, unfinished: UnfinishedSet) -> Html {
+    let name = unfinished.name();
+    let place = format!("{} of {}", unfinished.step + 1, unfinished.set.entries().count());
+    let label = format!("Continue: problem {place}, {name}");
+    let dispatch = dispatch.clone();
+    let onclick = move |_| onward::continue_practice(&dispatch, &unfinished);
+    html! {
+        <div class="work-row">
+            <div class="work-text"><b>{ name }</b>{ tag::hint(format!("Problem {place}")) }</div>
+            <button type="button" class="button" aria-label={label} {onclick}>{ "Continue" }</button>
+        </div>
+    }
 }
 
 fn question(kind: ProblemKind) -> &'static str {

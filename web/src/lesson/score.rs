@@ -8,6 +8,8 @@ use dynamo_session::storage::homework::Keeping;
 use dynamo_sim::english;
 use yew::prelude::*;
 
+use crate::platform::frame;
+
 /// Who receives the score of a lesson.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Credit {
@@ -24,6 +26,11 @@ pub(crate) enum Credit {
 /// Where a score stays that no platform records.
 pub(crate) fn keeping_sentence(keeping: Keeping, is_embed: bool) -> &'static str {
     match keeping {
+        // Safari forgets such a frame's storage when it quits, and other browsers may do so too.
+        Keeping::Device if frame::is_on_other_site() => {
+            " No learning platform has confirmed that it records this score. It may last only for \
+             this visit, so hand it in before you leave."
+        }
         // A student may take an embed in a course for a graded activity.
         Keeping::Device if is_embed => {
             " No learning platform has confirmed that it records this score. It stays on this \

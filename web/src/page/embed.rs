@@ -32,6 +32,7 @@ use super::dialogs::dialog;
 use super::merge::merge_table;
 use super::shell::{Parts, shell};
 use super::tools::{self, Tools};
+use crate::adapters::embedded_run::use_yielding_to_host;
 use crate::adapters::files::use_no_drops;
 use crate::kit::hooks::{find, use_media, use_size};
 use crate::lesson::grading::use_grading;
@@ -138,6 +139,7 @@ fn use_host(
     node: &NodeRef,
 ) -> Rc<Remote> {
     let session = dispatch.session();
+    use_yielding_to_host(dispatch);
     clicker::use_clicker(dispatch);
     host::use_commands(dispatch, theme);
     let is_printing = host::use_printing(dispatch, is_unplayed(&session));

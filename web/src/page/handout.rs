@@ -6,6 +6,7 @@ use dynamo_lessons::{Act, Answer, ReviewQuestion};
 use dynamo_scene::layout::Size;
 use dynamo_session::course::handout::{self, Picture, Section};
 use dynamo_session::course::study::{Reader, Study};
+use dynamo_session::course::task::{GradedKind, GradedTask};
 use dynamo_session::selection::Selection;
 use dynamo_session::selection::opening::first_key;
 use dynamo_session::selection::step_view::StepView;
@@ -28,10 +29,13 @@ pub(crate) struct HandoutProps {
     pub study: Study,
     /// Views and solved exercises need the lesson to be open, which the editor's draft is not.
     pub is_open: bool,
+    /// The open tasks of an assignment, whose answers it must not print.
+    #[prop_or_default]
+    pub withheld: Vec<GradedTask>,
 }
 
 #[component]
-pub(crate) fn Handout(HandoutProps { study, is_open }: &HandoutProps) -> Html {
+pub(crate) fn Handout(HandoutProps { study, is_open, withheld }: &HandoutProps) -> Html {
     let (dispatch, lesson) = (use_dispatch(), &study.lesson);
     let run = use_memo(lesson.script.clone(), |script| SharedRun::new(Run::new(script.clone())));
     let figure = |step: usize, picture: Picture, caption: Option<Html>| match lesson.steps[step].act
@@ -81,8 +85,10 @@ pub(crate) fn Handout(HandoutProps { study, is_open }: &HandoutProps) -> Html {
         };
         html! { <ol>{ for lesson.questions.iter().map(question) }</ol> }
     };
-    let handout::Handout { parts, key } = handout::Handout::of(study);
+    let handout::Handout { parts, key } = handout::Handout::of(study).withholding(withheld);
     let (count, has_questions) = (parts.len(), !lesson.questions.is_empty());
+    let has_answers =
+        has_questions && withheld.iter().all(|task| task.kind != GradedKind::Question);
     let part = |(index, sections): (usize, Vec<Section>)| {
         let has_review = has_questions && index + 1 == count;
         html! {
@@ -99,11 +105,11 @@ pub(crate) fn Handout(HandoutProps { study, is_open }: &HandoutProps) -> Html {
             <h1>{ &lesson.title }</h1>
             <Text blocks={lesson.about.clone()} />
             { for parts.into_iter().enumerate().map(part) }
-            if has_questions || !key.is_empty() {
+            if has_answers || !key.is_empty() {
                 <section class="paper-answers">
                     <h2>{ "Answers" }</h2>
                     { for key.into_iter().map(|it| section("h3", it)) }
-                    if has_questions { { tag::heading("Review questions") }{ questions(true) } }
+                    if has_answers { { tag::heading("Review questions") }{ questions(true) } }
                 </section>
             }
         </article>

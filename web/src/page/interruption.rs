@@ -16,6 +16,7 @@ pub(crate) fn bar(session: &Session, dispatch: &Dispatch) -> Html {
         Origin::YourWork => "Back to your work",
         Origin::Lesson => "Back to the lesson",
         Origin::Editor => "Back to editing",
+        Origin::Run => "Back to the run",
     };
     let onclick = {
         let dispatch = dispatch.clone();

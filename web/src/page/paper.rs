@@ -17,7 +17,9 @@ use crate::adapters::package::Package;
 use crate::adapters::{address, embed_code};
 use crate::kit::tag;
 use crate::lesson::text::Text;
+use crate::parts::withheld::show_answers;
 use crate::platform::location::hash;
+use crate::platform::presentation::presenter;
 use crate::platform::theme::use_theme;
 use crate::platform::{location, manual};
 use crate::state::store::{Dispatch, use_dispatch};
@@ -45,6 +47,7 @@ pub(crate) fn Paper(props: &PaperProps) -> Html {
         let _ =
             root.style().set_property("--footer", &format!("'{sheet}Dynamo Playground{product}'"));
     });
+    let withheld: Vec<_> = props.session.withheld_tasks(presenter()).into_iter().cloned().collect();
     let print = |_: MouseEvent| {
         // If this fails, the menu of the browser can still print.
         let _ = window().print();
@@ -52,16 +55,27 @@ pub(crate) fn Paper(props: &PaperProps) -> Html {
     html! {
         <main class="paper-page">
             <p class="no-print">{ tag::button("button is-main", "Print", print) }</p>
+            if !withheld.is_empty() { { withheld_answers(&props.session, &dispatch) } }
             if let Some(practice) = study.and_then(|it| it.practice.clone()) {
-                <Sheet {practice} />
+                <Sheet {practice} has_key={withheld.is_empty()} />
             } else if let Some(study) = study {
-                <Handout study={study.clone()} is_open=true />
+                <Handout study={study.clone()} is_open=true withheld={withheld.clone()} />
             } else if hash().len() > 1 {
                 { figures::of_run(&props.session) }
             } else {
                 { teachers(&dispatch) }
             }
         </main>
+    }
+}
+
+/// Says what a student's printout leaves out, and offers it at its cost.
+fn withheld_answers(session: &Session, dispatch: &Dispatch) -> Html {
+    html! {
+        <section class="no-print paper-withheld">
+            <p><b>{ "The answers of graded tasks are left out," }</b>{ " and so is any step that would give one away." }</p>
+            { show_answers(session, dispatch, |_| {}).unwrap_or_default() }
+        </section>
     }
 }
 

@@ -119,10 +119,11 @@ pub(crate) fn Share(props: &ShareProps) -> Html {
         <Dialog id="share" title="Share" on_close={props.on_close.clone()}>
         { teaching::slide_copy(session, props.on_share_document.clone()) }
         { tag::warnings(&warnings) }
-        <div class="share" aria-busy={site.is_pending.to_string()} onclick={on_share.reform(MouseEvent::into)} oncopy={on_share}>
+        <div class="share" aria-busy={site.is_pending.to_string()} onclick={on_share.reform(MouseEvent::into)}
+            onauxclick={on_share.reform(MouseEvent::into)} oncontextmenu={on_share.reform(MouseEvent::into)} oncopy={on_share}>
             { teaching::section(session, props.on_present.clone(), Some(props.on_edit.clone())) }
             { link.section(session, &subject, &copied, &dispatch) }
-            if let Some(study) = graded { { teaching::results(&hand_in::code(study)) } }
+            if let Some(study) = graded { { teaching::results(&hand_in::code(study), None) } }
             { exports::lesson(&subject, has_answers, &dispatch) }
             { if has_answers { exports::file(&subject, &dispatch) } else { withheld::section(session, &dispatch, |_| {}) } }
             <Pictures share={props.clone()} {has_logs} fragment={printed} />

@@ -33,6 +33,30 @@ pub(crate) struct TourProps {
     pub after: Html,
 }
 
+/// Notes in the course's progress how far the reader has come. `question` is that of the next step.
+#[hook]
+fn use_noted_progress(
+    chapter: Chapter,
+    is_over: bool,
+    question: Option<&'static str>,
+    has_only_looked: bool,
+) {
+    let last_chapter = use_mut_ref(|| None);
+    use_effect_with((chapter, is_over, question, has_only_looked), move |_| {
+        let has_taken_step = last_chapter.replace(Some(chapter)) == Some(chapter);
+        if has_only_looked {
+            return;
+        }
+        progress::change(&|progress| {
+            progress.note_chapter(chapter, is_over);
+            // A link opens a chapter at its start, which must not replace the place where it was left.
+            if has_taken_step || progress.stop(chapter).is_none() {
+                progress.note_stop(chapter, question);
+            }
+        });
+    });
+}
+
 /// The text beside the ring.
 #[component]
 pub(crate) fn Tour(TourProps { shown, chapter, is_playing, after }: &TourProps) -> Html {
@@ -54,15 +78,8 @@ pub(crate) fn Tour(TourProps { shown, chapter, is_playing, after }: &TourProps) 
     });
 
     let question = Option::as_ref(&suggestion).filter(|_| !is_over).map(|next| next.question);
+    use_noted_progress(*chapter, is_over, question, session.has_only_looked());
     let place = (*chapter, is_over, question, session.has_only_looked());
-    use_effect_with(place, |&(chapter, is_over, question, has_only_looked)| {
-        if !has_only_looked {
-            progress::change(&|progress| {
-                progress.note_chapter(chapter, is_over);
-                progress.note_stop(chapter, question);
-            });
-        }
-    });
     let stored = use_memo((place, session.selection.tool), |_| progress::read());
     let (Some(it), Some(insight)) = (&*suggestion, insight) else {
         return Html::default();

@@ -20,6 +20,11 @@ pub(crate) fn is_preview() -> bool {
     window().name().is_ok_and(|name| name == PREVIEW)
 }
 
+/// Whether the tab shows a page of another origin, whose address a frame is not allowed to read.
+pub(crate) fn is_on_other_site() -> bool {
+    window().top().ok().flatten().is_none_or(|top| top.location().origin().is_err())
+}
+
 /// The author's text in the fragment, such as that of `description=`.
 pub(crate) fn text_option(name: &str) -> Option<String> {
     let hash = hash();

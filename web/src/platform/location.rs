@@ -1,6 +1,7 @@
 //! The parts of the page's URL.
 
 use std::cell::RefCell;
+use std::net::IpAddr;
 
 use dynamo_session::address::repair::Repaired;
 use js_sys::Array;
@@ -45,6 +46,15 @@ pub(crate) fn is_ungraded() -> bool {
 pub(crate) fn is_hosted() -> bool {
     let program = gloo_utils::document().query_selector("meta[name=program][data-wasm$=wasm]");
     program.is_ok_and(|tag| tag.is_some())
+}
+
+/// Whether the page's host name means "this computer", on whichever computer it is opened.
+pub(crate) fn is_loopback() -> bool {
+    let host = location().and_then(|location| location.hostname().ok()).unwrap_or_default();
+    match host.trim_matches(['[', ']']).parse::<IpAddr>() {
+        Ok(address) => address.is_loopback() || address.is_unspecified(),
+        Err(_) => host == "localhost" || host.ends_with(".localhost"),
+    }
 }
 
 /// The form in which the page is shown.

@@ -1,6 +1,8 @@
 //! Stores the student's progress on the device, if the browser allows it.
 
 use dynamo_session::course::progress::Progress;
+use dynamo_session::session::Touring;
+use dynamo_session::tour::chapter::Chapter;
 
 use crate::platform::storage;
 
@@ -13,6 +15,14 @@ const STOPS: &str = "chapter-stops";
 pub(crate) fn read() -> Progress {
     let text = |name| storage::read(name).unwrap_or_default();
     Progress { lessons: text(LESSONS), chapters: text(CHAPTERS), stops: text(STOPS) }
+}
+
+/// The move that opens a chapter where it was left, or else at its start.
+pub(crate) fn continuing(chapter: Chapter) -> Touring {
+    match read().stop(chapter) {
+        Some(question) => Touring::Continue(chapter, question.into()),
+        None => Touring::Chapter(chapter),
+    }
 }
 
 /// Changes the stored progress.

@@ -1,14 +1,17 @@
 //! The browser's storage. The whole site shares it, so names have a prefix. An embed stores only
-//! homework.
+//! its reader's work.
 
 use std::cell::Cell;
 
-use web_sys::Storage;
+use dynamo_session::storage::library::{Scope, Storage, unsaved};
 
 use crate::platform::location;
 
 const PREFIX: &str = "dynamo.";
 const EMBED_PREFIX: &str = "dynamo.embedded.";
+
+/// An event of the window when this tab changes the storage. Only other tabs get `storage`.
+pub(crate) const CHANGED: &str = "dynamo:stored";
 
 thread_local! {
     static HAS_REFUSED: Cell<bool> = const { Cell::new(false) };
@@ -16,13 +19,13 @@ thread_local! {
 
 /// Local or session storage. If it is blocked, it is empty and refuses every write.
 pub(crate) struct Area {
-    storage: Option<Storage>,
+    storage: Option<web_sys::Storage>,
     prefix: &'static str,
 }
 
 impl Area {
     /// The storage that all tabs share.
-    pub(crate) fn browser() -> Area {
+    fn browser() -> Area {
         let window = web_sys::window().filter(|_| !location::is_embedded());
         Area { storage: window.and_then(|it| it.local_storage().ok()?), prefix: PREFIX }
     }
@@ -35,13 +38,13 @@ impl Area {
 
     /// The storage that all tabs share, which an embed has too. In a frame, the browser gives each
     /// course's site one of its own.
-    pub(crate) fn homework() -> Area {
+    fn of_reader() -> Area {
         let storage = web_sys::window().and_then(|window| window.local_storage().ok()?);
         Area { storage, prefix: PREFIX }
     }
 
     /// This tab's storage. Embeds have a part of their own, because the page around them may be ours.
-    pub(crate) fn homework_of_tab() -> Area {
+    pub(crate) fn tab_of_reader() -> Area {
         let storage = web_sys::window().and_then(|window| window.session_storage().ok()?);
         Area { storage, prefix: if location::is_embedded() { EMBED_PREFIX } else { PREFIX } }
     }
@@ -72,14 +75,71 @@ impl Area {
     }
 }
 
-/// The text that is stored under a name.
-pub(crate) fn read(name: &str) -> Option<String> {
-    Area::browser().read(name)
+/// Both areas, as the session uses them.
+pub(crate) struct Areas {
+    browser: Area,
+    tab: Area,
 }
 
-/// Stores a text under a name, if the browser allows it.
+impl Areas {
+    /// The areas of the full page, which an embed lacks.
+    pub(crate) fn of_page() -> Areas {
+        Areas { browser: Area::browser(), tab: Area::tab() }
+    }
+
+    /// The areas for a reader's work, which an embed has too.
+    pub(crate) fn of_reader() -> Areas {
+        Areas { browser: Area::of_reader(), tab: Area::tab_of_reader() }
+    }
+
+    fn area(&self, scope: Scope) -> &Area {
+        match scope {
+            Scope::Browser => &self.browser,
+            Scope::Tab => &self.tab,
+        }
+    }
+}
+
+impl Storage for Areas {
+    fn names(&self, scope: Scope) -> Vec<String> {
+        self.area(scope).names()
+    }
+
+    fn read(&self, scope: Scope, name: &str) -> Option<String> {
+        self.area(scope).read(name)
+    }
+
+    fn write(&self, scope: Scope, name: &str, text: &str) -> bool {
+        // Each edit also notes which document is open, which seldom changes.
+        if self.read(scope, name).as_deref() == Some(text) {
+            return true;
+        }
+        announce();
+        self.area(scope).write(name, text)
+    }
+
+    fn remove(&self, scope: Scope, name: &str) {
+        announce();
+        self.area(scope).remove(name);
+    }
+
+    fn now(&self) -> u64 {
+        js_sys::Date::now() as u64
+    }
+}
+
+fn announce() {
+    _ = web_sys::Event::new(CHANGED).map(|it| gloo_utils::window().dispatch_event(&it));
+}
+
+/// The text that is stored under a name.
+pub(crate) fn read(name: &str) -> Option<String> {
+    unsaved::read(&Areas::of_page(), name)
+}
+
+/// Stores a text under a name, now or once the browser has room for it.
 pub(crate) fn keep(name: &str, text: &str) {
-    if !Area::browser().write(name, text) {
+    if !unsaved::write(&Areas::of_page(), name, text) {
         HAS_REFUSED.set(true);
     }
 }

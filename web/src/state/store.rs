@@ -220,11 +220,7 @@ impl Dispatch {
 
     /// A callback that dispatches this action.
     pub(crate) fn callback<E: 'static>(&self, action: impl Into<Action>) -> Callback<E> {
-        self.callback_of(action.into())
-    }
-
-    /// Apart from `callback`, so that it is not compiled again for each subject.
-    fn callback_of<E: 'static>(&self, action: Action) -> Callback<E> {
+        let action = action.into();
         let dispatch = self.clone();
         Callback::from(move |_| dispatch.dispatch(action.clone()))
     }

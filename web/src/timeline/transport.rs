@@ -74,7 +74,7 @@ pub(crate) fn present(dispatch: &Dispatch) {
 
 /// Ends presenting. Leaving only its view would open a copy of the slide.
 fn exit(dispatch: &Dispatch) {
-    // An example that is presented while a lecture is interrupted does not end that lecture.
+    // The tour is presented as it is, which must not end a lecture that is interrupted.
     if dispatch.session().is_lecture() {
         dispatch.dispatch(Presenting::End);
     }

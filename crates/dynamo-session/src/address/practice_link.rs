@@ -20,7 +20,12 @@ pub fn seed_of(student: &str, salt: u32) -> u32 {
 
 /// The URL fragment that gives each student other problems than these.
 pub fn assignment(practice: &Practice) -> String {
-    format!("practice={}&salt={}", practice.set, seed_of("", practice.seed) % 10_000)
+    format!("practice={}&salt={}", practice.set, assignment_salt(practice))
+}
+
+/// The salt of that fragment, which students hand in as the number of the assignment.
+pub fn assignment_salt(practice: &Practice) -> u32 {
+    seed_of("", practice.seed) % 10_000
 }
 
 /// The set that a hash asks for.

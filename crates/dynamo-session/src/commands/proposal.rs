@@ -91,6 +91,12 @@ pub fn successor(view: &View, key: &Key, value: &str) -> Option<String> {
     by_hand(view, *newest).filter(|_| is_old).map(String::from)
 }
 
+/// Whether one of a key's last versions has this value.
+pub fn is_version(view: &View, key: &Key, value: &str) -> bool {
+    let puts = view.minted.get(key).into_iter().flat_map(|puts| puts.iter().rev());
+    puts.take(MOST_SEARCHED).any(|put| written(view, *put) == Some(value))
+}
+
 /// A workload writes the names of its requests, which nobody has typed.
 fn by_hand(view: &View, put: RequestId) -> Option<&str> {
     written(view, put).filter(|it| *it != put.to_string())

@@ -32,22 +32,42 @@ pub fn of(lessons: &[&str]) -> Option<PracticeSet> {
     Some(kinds.fold(empty, |set, kind| set.with(kind, PROBLEMS))).filter(|set| *set != empty)
 }
 
-/// The problems that were worked on last, if they are half done, and the step of the first open one.
-/// `stored` has the ID and the results of each lesson, the latest first. With `wanted`, only that
-/// set counts.
-pub(crate) fn unfinished<'a>(
-    wanted: Option<PracticeSet>,
-    stored: impl IntoIterator<Item = (&'a str, &'a str)>,
-) -> Option<(Study, usize)> {
-    let (set, seed, json) = stored.into_iter().find_map(|(id, json)| {
-        let (set, seed) = id.strip_prefix("practice=")?.split_once("&seed=")?;
-        let set = set.parse().ok().filter(|set| wanted.is_none_or(|wanted| wanted == *set))?;
-        Some((set, seed.parse().ok()?, json))
-    })?;
-    let study = Study::of_practice(Practice::new(set, seed, None));
-    // An answer that is typed and not submitted has no results yet.
-    let step = Results::read(json, &study).unwrap_or_default().open_step(&study)?;
-    Some((study, step))
+/// Practice problems that were left half done.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct UnfinishedSet {
+    /// The kinds and counts of the problems.
+    pub set: PracticeSet,
+    seed: u32,
+    /// The step of the first problem without a result, from 0.
+    pub step: usize,
+}
+
+impl UnfinishedSet {
+    /// The set with this lesson ID and these stored results, unless it is finished. A device may have
+    /// hundreds of sets, so this generates no problem.
+    pub(crate) fn read(lesson: &str, results: &str) -> Option<UnfinishedSet> {
+        let (set, seed) = lesson.strip_prefix("practice=")?.split_once("&seed=")?;
+        let set: PracticeSet = set.parse().ok()?;
+        // An answer that is typed and not submitted has no results yet.
+        let results: Results = serde_json::from_str(results).unwrap_or_default();
+        let step = (0..set.entries().count()).find(|step| !results.is_graded(step + 1))?;
+        Some(UnfinishedSet { set, seed: seed.parse().ok()?, step })
+    }
+
+    /// The kinds of its problems, by which the student knows it.
+    pub fn name(&self) -> String {
+        let kinds = ProblemKind::ALL.iter().filter(|kind| self.set.count(**kind) > 0);
+        let titles: Vec<&str> = kinds.map(|kind| kind.title()).collect();
+        if titles.len() == ProblemKind::ALL.len() {
+            return "All kinds of problems".into();
+        }
+        titles.join(", ")
+    }
+
+    /// Its problems.
+    pub fn study(&self) -> Study {
+        Study::of_practice(Practice::new(self.set, self.seed, None))
+    }
 }
 
 /// The lesson on the kind with the most mistakes, or on the earlier one of two such kinds.

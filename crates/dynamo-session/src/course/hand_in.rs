@@ -37,6 +37,8 @@ pub(crate) struct HandIn<'a> {
     pub handed_in_as: Option<&'a str>,
     /// Which attempt on the student's device it is, if the device keeps it.
     pub attempt: Option<usize>,
+    /// The salt of the link that has assigned a practice set, if it has one.
+    pub assignment: Option<u32>,
     /// Whether the student has opened it by themselves, apart from their attempts at an assignment.
     pub is_own_practice: bool,
     /// The lesson.
@@ -65,6 +67,10 @@ impl HandIn<'_> {
             format!("Code: {}", code(self.study)),
             format!("Score: {}", self.score()),
         ];
+        // Two assignments with the same kinds of problems have the same code.
+        if let Some(salt) = self.assignment {
+            lines.push(format!("Assignment: {salt}"));
+        }
         if let Some(number) = self.attempt {
             let remark = if self.is_own_practice { " (own practice)" } else { "" };
             lines.push(format!("Attempt: {number} on this device{remark}"));

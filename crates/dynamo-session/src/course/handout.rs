@@ -4,6 +4,7 @@ use dynamo_lessons::{Act, LessonStep};
 
 use super::slide::{Slide, kind};
 use super::study::Study;
+use super::task::{GradedKind, GradedTask};
 use crate::selection::step_view::StepView;
 
 /// A step on paper.
@@ -67,6 +68,20 @@ impl Handout {
         }
         parts.push(part);
         Handout { parts, key }
+    }
+
+    /// The handout without the answers of these open tasks. It ends at the first such exercise,
+    /// because later steps continue from its solution.
+    #[must_use]
+    pub fn withholding(mut self, tasks: &[GradedTask]) -> Handout {
+        if let Some(exercise) = tasks.iter().find(|task| task.kind == GradedKind::Exercise) {
+            let last = exercise.step_index();
+            for part in &mut self.parts {
+                part.retain(|section| section.step <= last);
+            }
+            self.key.retain(|section| section.step < last);
+        }
+        self
     }
 }
 

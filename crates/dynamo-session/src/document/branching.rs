@@ -1,6 +1,8 @@
 //! Keeps an inserted step inside its branch. Students' results are stored under a hash of the
 //! original's text, so not even its times may move.
 
+use std::rc::Rc;
+
 use dynamo_sim::history::{BranchError, BranchTree, Place, Saved};
 use dynamo_sim::script::Line;
 use dynamo_sim::{Command, Moment, Script};
@@ -51,6 +53,13 @@ pub(super) fn act(
 }
 
 impl Document {
+    /// Takes over a tree that only has further branches. That is no edit, and the shown run stays.
+    pub(crate) fn take_branches(&mut self, tree: Rc<BranchTree>) {
+        let old = self.clone();
+        self.0.tree = tree;
+        self.inherit_ids_in_all_runs(&old);
+    }
+
     /// After commands were inserted into `old`, gives all runs but the shown one their times back.
     pub(crate) fn confine(&mut self, old: &Document) -> Result<(), String> {
         let mut others = old.tree.places().into_iter().filter(|(place, _)| *place != self.place);

@@ -1,4 +1,4 @@
-//! Presents a lesson, or a copy of a run with a text of its author's.
+//! Presents a lesson, or a copy of a run.
 //!
 //! Only "Show answers" changes a result meanwhile; see `withholding.rs`. The end restores the
 //! reader's own state, so that neither Undo nor a branch leads back to a solution that was shown.
@@ -21,7 +21,7 @@ use crate::selection::tool::Tool;
 use crate::trace::order::Way;
 
 impl Session {
-    /// Whether a lesson or an authored run is being presented.
+    /// Whether a lesson or the copy of a run is being presented.
     pub fn is_lecture(&self) -> bool {
         self.presentation.lecture().is_some()
     }
@@ -91,11 +91,13 @@ impl Session {
         let from_tool = self.selection_mut().tool.take().filter(|tool| *tool == Tool::Steps);
         let (before, trail, notice) = (self.snapshot(), self.trail.clone(), self.notice.clone());
         let is_teacher = presenter == Presenter::Teacher;
+        let is_authored = from_tool.is_some() || self.document.has_own_text();
         // Outside the editor, the end of a run is only where its author has stopped.
         let has_selection = is_teacher && (from_tool.is_some() || self.has_step(Way::Forward));
         let start = self.open_questions(self.current_step().filter(|_| has_selection));
         if !self.document.is_lesson() {
-            if !is_teacher || !self.document.has_own_text() {
+            // An embed has no document to protect, and the tour goes on with its own steps.
+            if !is_teacher || self.chapter().is_some() && !self.document.has_own_text() {
                 self.parts.notice = notice;
                 return;
             }
@@ -108,6 +110,8 @@ impl Session {
             before,
             trail,
             from_tool,
+            is_authored,
+            interrupted: self.presentation.left_slide().cloned(),
             stored_id: None,
             branch,
             solution: Vec::new(),
@@ -147,9 +151,9 @@ impl Session {
     pub(super) fn end_lecture(&mut self) {
         let Some(lecture) = self.presentation.lecture().cloned() else { return };
         let step = self.document.study().map_or(0, |it| it.step);
+        self.parts.presentation.end();
         self.restore(&lecture.before);
         (self.trail, self.parts.notice) = (lecture.trail.clone(), None);
-        self.parts.presentation.end();
         let own = self.document.followed_lesson().filter(|_| lecture.from_tool != Some(Tool::Work));
         if let Some(step) = own.and_then(|it| lecture::continuation(it, step)) {
             self.turn_to(step);

@@ -149,7 +149,7 @@ impl Session {
     pub(super) fn resume_stored(&mut self, saved: Saved, is_own: bool) {
         let asked = self.document.clone();
         let notice = self.notice.clone();
-        let is_asked_run = saved.tree == *asked.tree && saved.shown == asked.place;
+        let is_asked_run = saved.tree.trunk() == asked.tree.trunk() && saved.shown == asked.place;
         let is_same = is_asked_run || asked.activity.chapter().is_some();
         let activity = match asked.activity {
             _ if is_own => Activity::Own,

@@ -5,7 +5,8 @@ use std::rc::Rc;
 use dynamo_sim::Moment;
 
 use super::Session;
-use crate::course::lecture::Presenter;
+use crate::course::lecture::{Position, Presenter};
+use crate::course::paging::Phase;
 use crate::document::activity::Activity;
 use crate::document::history::{History, Snapshot, Trail};
 use crate::document::{Document, Handle};
@@ -23,6 +24,8 @@ pub enum Presenting {
     LeaveSlide,
     /// Returns to that slide.
     Resume,
+    /// Turns to a slide of the presented lesson.
+    OpenSlide(Position, Phase),
     /// Gives up every open task of an assignment, so that its answers are no longer withheld.
     ShowAnswers,
 }
@@ -55,8 +58,10 @@ pub enum Origin {
     YourWork,
     /// In a lesson that was being read.
     Lesson,
-    /// In a run or its list of steps.
+    /// In a run with a text of the user's, or in a list of steps.
     Editor,
+    /// In any other run.
+    Run,
 }
 
 impl Presentation {
@@ -71,14 +76,20 @@ impl Presentation {
         let origin = match &left.lecture.before.document.activity {
             _ if left.lecture.stored_id.is_some() => Origin::YourWork,
             Activity::Lesson(_) => Origin::Lesson,
-            _ => Origin::Editor,
+            _ if left.lecture.is_authored => Origin::Editor,
+            _ => Origin::Run,
         };
         Some(Interruption { slide: left.index + 1, origin })
     }
 
     /// The ID of its document, if that was presented from Your work without being opened.
     pub(crate) fn stored_id(&self) -> Option<&str> {
-        self.left_slide()?.lecture.stored_id.as_deref()
+        self.open_lecture()?.stored_id.as_deref()
+    }
+
+    /// The lecture that is running or interrupted.
+    fn open_lecture(&self) -> Option<&Rc<Lecture>> {
+        self.lecture().or_else(|| Some(&self.left_slide()?.lecture))
     }
 
     /// The document that was open when that presentation was started.
@@ -113,8 +124,10 @@ impl Presentation {
         self.0 = State::Interrupted(Rc::new(left));
     }
 
+    /// Ends the presentation. One that was interrupted for it can be resumed again.
     pub(super) fn end(&mut self) {
-        self.0 = State::Off;
+        let outer = self.open_lecture().and_then(|lecture| lecture.interrupted.clone());
+        self.0 = outer.map_or(State::Off, State::Interrupted);
     }
 
     /// Notes where each step of the revealed solution ends.
@@ -138,13 +151,11 @@ impl Presentation {
     /// Another document ends a lecture. One that is interrupted waits through examples and free
     /// play, but not while a lesson is read or edited.
     pub(super) fn follow(&mut self, old: Handle, new: &Document) {
-        let ends = match self.0 {
-            State::Off => false,
-            State::Showing(_) => new.identity.handle != old,
-            State::Interrupted(_) => new.is_lesson() || new.has_own_text(),
-        };
-        if ends {
+        if self.lecture().is_some() && new.identity.handle != old {
             self.end();
+        }
+        if self.left_slide().is_some() && (new.is_lesson() || new.has_own_text()) {
+            self.0 = State::Off;
         }
     }
 }
@@ -158,6 +169,10 @@ pub(super) struct Lecture {
     pub trail: Trail,
     /// The list from which it was started: that of its steps, or Your work.
     pub from_tool: Option<Tool>,
+    /// Whether the document has a text of the user's, or was being given one.
+    pub is_authored: bool,
+    /// The slide of another presentation, which waits while this run is shown.
+    pub interrupted: Option<Rc<LeftSlide>>,
     /// The ID of the document, if it was started from Your work.
     pub stored_id: Option<String>,
     /// The name of the branch that is presented in place of the original.
@@ -189,6 +204,7 @@ impl Session {
             Presenting::End => self.end_presentation(),
             Presenting::LeaveSlide => self.leave_slide(),
             Presenting::Resume => self.resume_lecture(),
+            Presenting::OpenSlide(position, phase) => self.open_slide(position, phase),
             Presenting::ShowAnswers => self.show_answers(),
         }
     }

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use dynamo_sim::history::Saved;
+use dynamo_sim::history::{BranchTree, Saved};
 
 use super::{Action, Interrupts, Notice, Session};
 use crate::course::results::Results;
@@ -11,6 +11,7 @@ use crate::document::Handle;
 use crate::document::labels::Labelling;
 use crate::document::step_ids::StepId;
 use crate::document::unapplied::StepEdit;
+use crate::tour::prediction::StoredGuess;
 
 /// A change that follows from what is stored.
 #[derive(Clone, Debug)]
@@ -20,6 +21,10 @@ pub enum Stored {
     Open { saved: Box<Saved>, is_own: bool },
     /// The same after a reload. If the URL asks for another run, Undo leads to that run.
     Resume { saved: Box<Saved>, is_own: bool },
+    /// Gives an opened run the branches that the user has made of it before.
+    Branches(Rc<BranchTree>),
+    /// Shows the verdict on a prediction of the tour again.
+    Guess(StoredGuess),
     /// Lets a stored run wait in free play.
     OwnRun(Box<Saved>),
     /// Presents a document of Your work from its start, given the action that shows it. It is not
@@ -82,6 +87,8 @@ impl Session {
         match action {
             Stored::Open { saved, is_own } => self.open_stored(*saved, is_own),
             Stored::Resume { saved, is_own } => self.resume_stored(*saved, is_own),
+            Stored::Branches(tree) => self.document_mut().take_branches(tree),
+            Stored::Guess(guess) => self.restore_guess(guess),
             Stored::OwnRun(saved) => self.shelve_as_own(*saved),
             Stored::Present { id, show } => self.present_stored(&id, *show),
             Stored::LeaveCopy if self.document.identity.is_presented => self.end_lecture(),

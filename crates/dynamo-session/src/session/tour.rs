@@ -11,7 +11,7 @@ use crate::document::activity::Activity;
 use crate::selection::tool::Tool;
 use crate::tour::chapter::Chapter;
 use crate::tour::insight::Insight;
-use crate::tour::prediction::{Guess, Prediction};
+use crate::tour::prediction::{Guess, Prediction, StoredGuess};
 use crate::tour::staged;
 use crate::tour::suggestion::{Suggestion, TourStep, suggest};
 use crate::trace::order::Way;
@@ -165,6 +165,17 @@ impl Session {
         let (result, key) = (self.reduce(Jump::ToResult), self.selection.focus.as_ref()?);
         let verdict = prediction.verdict(answer, before, &result.view(), key);
         Some(Guess { verdict, run: result.document.run.clone(), end: result.playhead() })
+    }
+
+    /// The reader's last prediction, unless the run has changed since it was judged.
+    pub(crate) fn stored_guess(&self) -> Option<StoredGuess> {
+        let guess = self.pending.guess.as_ref()?;
+        let verdict = guess.at(&self.document.run, guess.end)?;
+        Some(StoredGuess { verdict, end: guess.end })
+    }
+
+    pub(super) fn restore_guess(&mut self, StoredGuess { verdict, end }: StoredGuess) {
+        self.pending.guess = Some(Rc::new(Guess { verdict, run: self.document.run.clone(), end }));
     }
 
     fn take(&mut self, step: TourStep, chapter: Chapter) -> Result<(), String> {

@@ -4,7 +4,7 @@
 //! | file | decides |
 //! |---|---|
 //! | `choice` | whose attempt an opened lesson is, and when to ask |
-//! | `store` | where an attempt is kept |
+//! | `store` | where an attempt is kept, and what remains of a deleted one |
 //! | `exercise`, `moves`, `open_merge`, `prediction` | when each note is stored and restored |
 //! | `embed` | an embed's page, and what changes when its host stores the work |
 
@@ -20,9 +20,9 @@ mod store;
 
 use std::rc::Rc;
 
-use dynamo_lessons::practice::PracticeSet;
+use itertools::Itertools;
 
-use crate::course::drill;
+use crate::course::drill::UnfinishedSet;
 use crate::course::hand_in::HandIn;
 use crate::course::results::Results;
 use crate::course::study::Study;
@@ -47,6 +47,8 @@ pub enum Setting {
     Page,
     /// The full page, where nothing is an assignment.
     Ungraded,
+    /// A printout, which only needs to know whose answers it may show.
+    Paper,
     /// An embed, where every lesson is an assignment.
     Embed(Address),
 }
@@ -84,6 +86,7 @@ pub struct Homework {
     nonce: u32,
     /// Whether a teacher's lesson is an assignment.
     has_assignments: bool,
+    is_on_paper: bool,
     embed: Option<Embed>,
     host: Host,
     state: State,
@@ -98,22 +101,31 @@ impl Homework {
     pub fn new(storage: Box<dyn Storage>, nonce: u32, setting: Setting) -> Homework {
         let embed = match setting {
             Setting::Embed(address) => Some(Embed::new(address)),
-            Setting::Page | Setting::Ungraded => None,
+            Setting::Page | Setting::Ungraded | Setting::Paper => None,
         };
         let has_assignments = setting != Setting::Ungraded;
-        Homework {
-            store: Store::new(storage),
-            nonce,
-            has_assignments,
-            embed,
-            ..Homework::default()
+        let is_on_paper = setting == Setting::Paper;
+        let mut store = Store::new(storage);
+        store.retry();
+        Homework { store, nonce, has_assignments, is_on_paper, embed, ..Homework::default() }
+    }
+
+    /// Whether this is a printout's homework.
+    pub(super) fn is_on_paper(&self) -> bool {
+        self.is_on_paper
+    }
+
+    /// Writes the attempts again that the device has refused, unless a host has taken over.
+    pub(super) fn retry(&mut self) {
+        if self.host == Host::Silent {
+            self.store.retry();
         }
     }
 
     /// Restores a lesson that has just opened, and stores what changes in it.
     pub(super) fn follow(&mut self, mut session: Session) -> Session {
         let address = self.embed.as_mut().and_then(Embed::take_address);
-        if self.host == Host::ApplyingState {
+        if self.host == Host::ApplyingState || self.is_on_paper && !session.is_assignment() {
             return session;
         }
         self.follow_reopening(&session);
@@ -250,6 +262,7 @@ impl Homework {
             name,
             handed_in_as: attempt.handed_in_as.as_deref(),
             attempt: attempt.number.filter(|_| self.keeping() == Keeping::Device),
+            assignment: attempt.salt(),
             // A teacher's link to a built-in lesson opens the reader's own progress too.
             is_own_practice: attempt.is_own() && study.name.is_none(),
             study,
@@ -271,17 +284,22 @@ impl Homework {
         own.filter(|json| !json.is_empty()).or_else(|| import::results_of(&self.store, lesson))
     }
 
-    /// The problems of one set, or of any, that were left half done, and the step of the first open one.
-    pub fn unfinished_practice(&self, set: Option<PracticeSet>) -> Option<(Study, usize)> {
+    /// The practice sets that were left half done, the one that was changed last first.
+    pub fn unfinished_practice(&self) -> Vec<UnfinishedSet> {
         let mut attempts = self.store.on_device(&format!("{ATTEMPT}practice="));
         attempts.retain(|attempt| attempt.number.is_some());
-        let mut all: Vec<_> = attempts.into_iter().map(|it| (it.lesson, it.results)).collect();
-        all.extend(import::results(&self.store));
-        drill::unfinished(set, all.iter().map(|(id, json)| (id.as_str(), json.as_str())))
+        let current = attempts.into_iter().map(|attempt| (attempt.lesson, attempt.results));
+        let all = current.chain(import::results(&self.store));
+        // The same problems may have several attempts, of which the latest counts.
+        let latest = all.unique_by(|(lesson, _)| lesson.clone());
+        latest.filter_map(|(lesson, results)| UnfinishedSet::read(&lesson, &results)).collect()
     }
 
-    /// Erases the attempts of all students.
+    /// Erases the attempts of all students. Only their count stays.
     pub(super) fn erase(&mut self) {
+        for attempt in self.store.on_device(ATTEMPT) {
+            self.store.delete(&attempt);
+        }
         self.store.remove_all(Scope::Browser, ATTEMPT);
         self.store.remove_all(Scope::Tab, ATTEMPT);
         self.store.remove(Scope::Tab, LAST_NAME);

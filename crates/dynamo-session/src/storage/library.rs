@@ -5,6 +5,7 @@ mod entry;
 mod import;
 mod removal;
 mod summary;
+pub mod unsaved;
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -142,8 +143,12 @@ impl Library {
 
     /// A stored text. One about a document that has yet to be imported comes from its old key.
     pub(crate) fn read(&self, scope: Scope, key: &str) -> Option<String> {
-        let text = self.storage.read(scope, key);
-        if scope == Scope::Tab { text } else { text.or_else(|| self.original_attachment(key)) }
+        match scope {
+            Scope::Tab => self.storage.read(scope, key),
+            Scope::Browser => {
+                unsaved::read(&*self.storage, key).or_else(|| self.original_attachment(key))
+            }
+        }
     }
 
     /// The latest entry of a document.
@@ -261,10 +266,17 @@ impl Library {
         Some(self.unstored.remove(index).0)
     }
 
-    fn retry(&mut self) {
+    /// Whether the browser has refused a document or another text, which only this tab has.
+    pub(crate) fn has_unsaved(&self) -> bool {
+        !self.unstored.is_empty() || !unsaved::names(&*self.storage).is_empty()
+    }
+
+    /// Writes those documents and texts again.
+    pub(crate) fn retry(&mut self) {
         for (base, entry) in self.unstored.clone() {
             self.take_unstored(&base.id);
             self.put(base, entry);
         }
+        unsaved::retry(&*self.storage);
     }
 }

@@ -4,13 +4,17 @@
 //! A stored document can be written only through its `Binding`. One with a text of the user's gets a
 //! binding only when the user opens it, writes that text, or reloads a tab that had the binding.
 
+mod authorship;
 mod draft;
+mod earlier_copy;
 mod embed_choices;
 pub mod file;
 mod labels;
 mod old_keys;
 mod presented;
 mod reminders;
+mod room;
+mod screen;
 mod start;
 mod step_edits;
 mod trial;
@@ -23,12 +27,16 @@ use dynamo_sim::history::{BranchTree, Place};
 use crate::course::study::Study;
 use crate::document::{Document, Handle};
 use crate::selection::tool::Tool;
-use crate::session::{Action, Author, Navigate, Notice, Select, Session, Stored, Unstored};
+use crate::session::{Action, Author, Navigate, Select, Session, Stored, Unstored};
+use crate::storage::embedded::EmbeddedRun;
 use crate::storage::homework::Homework;
 use crate::storage::library::{
     Content, DocumentKind, DocumentStatus, Entry, Library, Scope, Version, is_untouched,
 };
 use draft::Draft;
+use earlier_copy::EarlierCopies;
+use room::{RunWarning, without_warning};
+pub use screen::SCREEN_NOTES;
 pub use start::{Arrival, PAGE_NOTES};
 
 /// The ID of the document that free play resumes: in this tab, and in a new one.
@@ -81,11 +89,13 @@ pub struct Workspace {
     last: Option<(Rc<Document>, Handle)>,
     /// Whether steps were being added at the last commit.
     was_adding: bool,
-    /// The document with the last warning, and that warning until it is dismissed.
-    warning: Option<(Handle, Option<Notice>)>,
+    warning: Option<RunWarning>,
     draft: Option<Draft>,
     /// A student's work on lessons.
     pub homework: Homework,
+    /// The commands of an embed's reader, while they are kept.
+    pub embedded: Option<EmbeddedRun>,
+    earlier_copies: EarlierCopies,
     reminders: reminders::StoredReminders,
     step_edits: step_edits::StoredEdits,
     /// The last document that was given the stored names of its versions.
@@ -105,6 +115,8 @@ impl Workspace {
             warning: None,
             draft: None,
             homework: Homework::default(),
+            embedded: None,
+            earlier_copies: EarlierCopies::default(),
             reminders: Default::default(),
             step_edits: Default::default(),
             labelled: None,
@@ -136,10 +148,13 @@ impl Workspace {
     /// Handles the part of an action that concerns the library. True if nothing is left for the session.
     pub fn intercept(&mut self, session: &Session, action: &Action) -> bool {
         match (action, &mut self.warning) {
-            (Action::Quiet(number), Some((_, warning))) => {
-                drop(warning.take_if(|it| it.number == *number))
+            (Action::Quiet(number), Some(warning)) => {
+                warning.notice.take_if(|notice| notice.number == *number);
             }
-            (Action::ForgetResults, _) => self.homework.erase(),
+            (Action::ForgetResults, _) => {
+                self.homework.erase();
+                self.retry_writes();
+            }
             (Action::Undo, _) if session.selection.tool == Some(Tool::Work) => {
                 return self.library.restore_last();
             }
@@ -150,12 +165,17 @@ impl Workspace {
 
     /// Stores what has changed, and returns the state to show.
     pub fn commit(&mut self, session: Session) -> Session {
+        let session = self.follow_printout(session);
         let session = self.homework.follow(session);
+        if let Some(embedded) = &mut self.embedded {
+            embedded.follow(&session);
+        }
         if !self.is_started() {
             return session;
         }
         let session = self.import_step_edits(session);
         let session = self.point_to_left_lesson(session);
+        let session = self.join_earlier_copy(session);
         let session = self.follow_document(session);
         let session = self.follow_step_edits(session);
         let session = self.follow_labels(session);
@@ -164,13 +184,6 @@ impl Workspace {
 
     fn is_started(&self) -> bool {
         self.last.is_some()
-    }
-
-    /// Stores a text for all tabs. One that is empty or does not fit removes the outdated one.
-    fn keep(&self, name: &str, text: &str) {
-        if text.is_empty() || !self.library.storage.write(Scope::Browser, name, text) {
-            self.library.storage.remove(Scope::Browser, name);
-        }
     }
 
     /// Says where a lesson is, if a new cluster has just taken its place.
@@ -202,7 +215,7 @@ impl Workspace {
             // Its first edit was undone, or its last step deleted.
             (Some(binding), None) => {
                 if !self.has_unseen_edits(handle, &binding.version.id) {
-                    self.library.withdraw(&binding.version);
+                    self.withdraw(handle, &binding.version);
                 }
                 self.bindings.retain(|it| it.handle != handle);
             }
@@ -223,7 +236,12 @@ impl Workspace {
                 if is_copy && titles.contains(&Some(&entry.title)) {
                     entry.remark = "your copy".into();
                 }
-                session = self.store(session, binding.map(|it| it.version), entry);
+                let base =
+                    binding.map(|it| it.version).or_else(|| self.replaceable_version(&session));
+                session = self.store(session, base, entry);
+                if is_copy {
+                    self.note_copy(&session);
+                }
             }
         }
         // Merely returning to free play must not displace the newer work of another tab.
@@ -265,19 +283,6 @@ impl Workspace {
         self.keep_labels(&session, &version.id);
         self.bind(session.handle(), version, Work::of(&session.document), is_kept);
         self.store_embed_choices(&session);
-        session
-    }
-
-    /// An edit clears the notice, so the warning returns until it is dismissed for this document.
-    fn warn(&mut self, mut session: Session) -> Session {
-        match self.warning.as_ref().filter(|it| it.0 == session.handle()) {
-            Some((_, Some(warning))) => session = session.reduce(Stored::Warning(warning.clone())),
-            Some((_, None)) => {}
-            None => {
-                session = session.reduce(Action::Warn(Unstored::Run));
-                self.warning = Some((session.handle(), session.notice.clone()));
-            }
-        }
         session
     }
 
@@ -342,13 +347,9 @@ impl Workspace {
             (binding.work, binding.name, binding.version.revision) = (None, None, 0);
             handles.push(binding.handle);
         }
-        let mut next =
+        let next =
             handles.into_iter().fold(session.clone(), |next, it| next.reduce(Stored::Deleted(it)));
-        if !self.id(next.handle()).is_some_and(|it| self.library.is_unstored(it)) {
-            self.warning = None;
-            next = without_warning(next, Unstored::Run);
-        }
-        next
+        self.store_unsaved(&next)
     }
 
     /// Undoes a deletion.
@@ -382,16 +383,6 @@ fn is_new_cluster(session: &Session) -> bool {
 /// The notice for a new cluster, where the user may have expected this document.
 fn pointing_to(entry: &Entry) -> Action {
     Action::Say(format!("This is a new cluster. “{}” is under Tools, Your work.", entry.name()))
-}
-
-/// Dismisses a warning that no longer holds.
-fn without_warning(session: Session, unstored: Unstored) -> Session {
-    match &session.notice {
-        Some(notice) if notice.unstored == Some(unstored) => {
-            session.reduce(Action::Quiet(notice.number))
-        }
-        _ => session,
-    }
 }
 
 fn unreadable(why: &str) -> Action {

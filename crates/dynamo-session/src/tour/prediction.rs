@@ -5,6 +5,7 @@ use dynamo_analysis::replicas::merged;
 use dynamo_core::{Key, NodeId, RequestId};
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{Moment, View};
+use serde::{Deserialize, Serialize};
 
 use crate::trace::shared::SharedRun;
 
@@ -26,7 +27,7 @@ pub enum Prediction {
 }
 
 /// How an answer compares with what has happened.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct PredictionVerdict {
     /// Whether it came true.
     pub is_right: bool,
@@ -40,6 +41,13 @@ pub(crate) struct Guess {
     pub verdict: PredictionVerdict,
     pub run: SharedRun,
     pub end: Moment,
+}
+
+/// A guess without its run, for the page that reopens that run after a reload.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct StoredGuess {
+    pub(crate) verdict: PredictionVerdict,
+    pub(crate) end: Moment,
 }
 
 impl Guess {

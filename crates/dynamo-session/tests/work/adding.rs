@@ -214,3 +214,18 @@ fn a_new_cluster_says_where_a_lesson_with_steps_is() {
         assert_eq!(Tab::first().command("crash n2").act(cluster).notice(), "");
     }
 }
+
+#[test]
+fn a_lesson_that_was_never_shared_has_no_earlier_link_after_a_restart() {
+    let mut author = Tab::first();
+    let text = include_str!("../driver/week-5.txt");
+    author.act(Navigate::Edit(Box::new(text.parse().expect("a run"))));
+    let id = author.list()[0].id.clone();
+
+    let mut later = author.another();
+    later.open(&id).title("Week 6");
+    assert!(!later.workspace.has_new_link(&later.session));
+    later.workspace.share(&later.session);
+    later.title("Week 7");
+    assert!(later.workspace.has_new_link(&later.session));
+}

@@ -122,7 +122,10 @@ impl Tab {
         workspace.homework = Homework::new(Box::new(storage.clone()), 0, Setting::Page);
         let begun =
             asked(hash).into_iter().fold(Session::default(), |it, action| it.begun_by(action));
-        let (session, _) = workspace.start(begun, hash, arrival);
+        let (mut session, is_same) = workspace.start(begun, hash, arrival);
+        if is_same {
+            session = workspace.commit(workspace.resume_screen(session));
+        }
         Tab { storage, workspace, session }
     }
 

@@ -108,7 +108,8 @@ fn moves_survive_a_reload_until_the_progress_is_reset() {
     assert!(text(tab.reload(Arrival::Reload).act(restore.clone()), None).contains("1. c1.3 get"));
 
     tab.act(Action::ForgetResults);
-    assert_eq!(tab.storage.names(Scope::Browser), [""; 0]);
+    let left = tab.storage.names(Scope::Browser);
+    assert!(matches!(&left[..], [count] if count.starts_with("deleted-")), "{left:?}");
     // Earlier releases stored results without moves.
     assert!(text(tab.act(restore), None).contains("Solved, moves not recorded"));
 }

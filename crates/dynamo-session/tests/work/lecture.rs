@@ -107,13 +107,13 @@ fn a_fault_in_a_presented_run_is_not_stored() {
 }
 
 #[test]
-fn a_reload_while_presenting_returns_to_the_document() {
+fn after_a_reload_a_presentation_still_ends_in_its_document() {
     let mut tab = Tab::first();
     tab.command(super::PUT)
         .title("Week")
         .act(PRESENT)
         .reload(dynamo_session::storage::workspace::Arrival::Reload);
-    let stored = kept(tab.command("crash n2"));
+    let stored = kept(tab.act(Presenting::End).command("crash n2"));
     assert!(matches!(&stored[..], [only] if only.contains("crash n2")), "{stored:?}");
 }
 

@@ -229,12 +229,12 @@ fn own_practice_with_a_part_of_an_answer_continues_in_a_new_tab_without_a_questi
     let mut tab = Tab::first();
     let problems = practice_link::fresh("clocks:2".parse().expect("a set"), 77, 0);
     let next = tab.workspace.homework.practise(&tab.session, problems);
-    assert!(tab.change(|_| next).workspace.homework.unfinished_practice(None).is_none());
+    assert!(tab.change(|_| next).workspace.homework.unfinished_practice().is_empty());
     tab.workspace.homework.keep_note(Note::Problem, 1, "\n1 2");
 
     let mut later = tab.another();
-    let (set, step) = later.workspace.homework.unfinished_practice(None).expect("a set");
-    later.act(dynamo_session::session::Navigate::Study(Box::new(set), step));
+    let set = later.workspace.homework.unfinished_practice()[0];
+    later.act(dynamo_session::session::Navigate::Study(Box::new(set.study()), set.step));
     assert_eq!(study(&later).id, study(&tab).id);
     assert_eq!(later.workspace.homework.note(Note::Problem, 1), "\n1 2");
     assert!(hand_in(&mut later, "Ada").contains("Attempt: 1 on this device (own practice)"));
@@ -360,4 +360,89 @@ fn a_hit_of_the_search_leaves_the_stored_results_as_they_are() {
     let device = storage.shared();
     page(&storage.new_tab(), &format!("{BUILT_IN}&step=2&from=search"));
     assert_eq!(storage.shared(), device);
+}
+
+#[test]
+fn each_unfinished_set_is_listed_by_name_until_it_is_finished() {
+    let mut tab = Tab::first();
+    let practise = |tab: &mut Tab, set: &str| {
+        let problems = practice_link::fresh(set.parse().expect("a set"), 77, 0);
+        let next = tab.workspace.homework.practise(&tab.session, problems);
+        tab.change(|_| next);
+    };
+    let listed = |tab: &Tab| {
+        let sets = tab.another().workspace.homework.unfinished_practice();
+        Vec::from_iter(sets.iter().map(|set| format!("{} {}", set.name(), set.step)))
+    };
+    practise(&mut tab, "clocks:2,quorum:1");
+    tab.act(answer(1, "x"));
+    practise(&mut tab, "history:1");
+    tab.workspace.homework.keep_note(Note::Problem, 1, "1");
+    let first = "Comparing vector clocks, Quorums in a partition 1";
+    assert_eq!(listed(&tab), ["What a get returns 0", first]);
+    assert_eq!(listed(tab.act(answer(1, "x"))), [first]);
+}
+
+fn delete_attempt(tab: &mut Tab, number: usize) -> &mut Tab {
+    let attempt = offered(tab).into_iter().find(|it| it.number == Some(number)).expect("an offer");
+    let next = tab.workspace.homework.delete_attempt(&tab.session, &attempt);
+    tab.change(|_| next)
+}
+
+#[test]
+fn a_deleted_attempt_leaves_no_name_or_answer_but_still_counts() {
+    for open in PLACES {
+        for link in [link_to(HOMEWORK), "#practice=clocks:1&salt=5".into()] {
+            let storage = Fake::default();
+            let task = if link.contains("practice") { 1 } else { QUESTION };
+            hand_in(open(&storage, &link).act(answer(task, "a")), "Ada");
+            let mut second = open(&storage.new_tab(), &link);
+            hand_in(start_afresh(&mut second).act(answer(task, "b")), "Grace");
+
+            let mut third = open(&storage.new_tab(), &link);
+            assert_eq!(offered(delete_attempt(&mut third, 2)).len(), 1);
+            assert!(offered(delete_attempt(&mut third, 1)).is_empty());
+            let device = format!("{:?}", storage.shared());
+            assert!(
+                ["Ada", "Grace", "responses"].iter().all(|it| !device.contains(it)),
+                "{device}"
+            );
+            assert!(offered(&open(&storage.new_tab(), &link)).is_empty());
+            assert!(hand_in(third.act(answer(task, "a")), "Bo").contains("Attempt: 3 on"));
+        }
+    }
+}
+
+#[test]
+fn erasing_all_progress_keeps_the_count_of_attempts() {
+    let (storage, link) = (Fake::default(), link_to(HOMEWORK));
+    hand_in(page(&storage, &link).act(answer(QUESTION, "a")), "Ada");
+    page(&storage.new_tab(), "#free").act(Action::ForgetResults);
+    let mut next = page(&storage.new_tab(), &link);
+    assert!(offered(&next).is_empty());
+    assert!(hand_in(next.act(answer(QUESTION, "b")), "Ada").contains("Attempt: 2 on"));
+}
+
+#[test]
+fn a_deleted_attempt_of_an_earlier_release_is_not_imported_again() {
+    let (storage, link) = (Fake::default(), link_to(HOMEWORK));
+    let id = study(&page(&Fake::default(), &link)).id.clone();
+    let other = r#"gossip {"step":2}"#;
+    storage.write(
+        Scope::Browser,
+        "results",
+        &format!("{id} {{\"step\":2,\"wrong\":[101]}}\n{other}"),
+    );
+    delete_attempt(&mut page(&storage, &link), 1);
+    assert!(offered(&page(&storage.new_tab(), &link)).is_empty());
+    assert_eq!(storage.read(Scope::Browser, "results").as_deref(), Some(other));
+}
+
+#[test]
+fn two_assignments_of_one_set_are_handed_in_with_their_own_numbers() {
+    for salt in [3, 4] {
+        let mut tab = page(&Fake::default(), &format!("#practice=clocks:2&salt={salt}"));
+        tab.act(answer(1, "a")).reload(Arrival::Reload);
+        assert!(hand_in(&mut tab, "Ada").contains(&format!("\nAssignment: {salt}\n")));
+    }
 }

@@ -268,6 +268,34 @@ fn making_room_stores_the_edits_that_were_refused() {
 }
 
 #[test]
+fn making_room_also_stores_the_edits_of_a_document_that_was_left() {
+    for has_reloaded in [false, true] {
+        let mut tab = with_equal_steps();
+        let id = tab.list()[0].id.clone();
+        tab.storage.is_full.set(true);
+        tab.type_in_step(2, "crsh").act(Navigate::Reset);
+        if has_reloaded {
+            tab.reload(Arrival::Reload);
+        }
+        tab.storage.is_full.set(false);
+        assert_eq!(tab.delete("none").another().open(&id).edits(), ["2 crsh"]);
+    }
+}
+
+#[test]
+fn a_further_visit_to_an_example_neither_loses_nor_leaves_an_edit_in_its_copy() {
+    let mut first = Tab::first();
+    let id = first.follow(EXAMPLE).command(PUT).list()[0].id.clone();
+    let mut visit = first.another();
+    visit.follow(EXAMPLE).type_in_step(0, "crsh").discard_edit(0);
+    assert_eq!(first.another().open(&id).edits(), NONE);
+
+    first.another().open(&id).type_in_step(1, "other");
+    visit.command("crash n1");
+    assert_eq!(first.another().open(&id).edits(), ["1 other"]);
+}
+
+#[test]
 fn discarding_the_last_edit_of_a_copy_leaves_it_to_another_tabs_edit() {
     let mut one = Tab::first();
     let id = one.follow(EXAMPLE).type_in_step(0, "one").list()[0].id.clone();

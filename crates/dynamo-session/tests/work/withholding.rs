@@ -1,16 +1,20 @@
 //! The full page shows the answers of an assignment only at the price of "Show me".
 
 use dynamo_session::course::hand_in::HandIn;
+use dynamo_session::course::handout::Handout;
 use dynamo_session::course::lecture::Presenter;
 use dynamo_session::course::study::{Reader, Study};
 use dynamo_session::document::route::Route;
 use dynamo_session::session::{Action, Playback, Presenting, Session};
+use dynamo_session::storage::homework::{Homework, Setting};
+use dynamo_session::storage::library::Library;
+use dynamo_session::storage::workspace::Workspace;
 use dynamo_session::trace::order::Way;
 
 use super::Arrival;
-use super::browser::Tab;
+use super::browser::{Fake, Tab};
 use super::lecture::{NEXT, PRESENT, SOLUTION, week};
-use crate::integration::driver::script;
+use crate::integration::driver::{asked, script};
 
 /// The steps of the lesson, from 0.
 const EXERCISE: usize = 6;
@@ -117,6 +121,7 @@ fn show_answers_gives_every_open_task_its_result_and_reveals_the_slide() {
         page: None,
         handed_in_as: None,
         attempt: None,
+        assignment: None,
         is_own_practice: false,
     };
     assert!(hand_in.text().contains("Solution shown") && hand_in.text().contains("Answer shown"));
@@ -187,4 +192,57 @@ fn the_clicker_skips_no_assigned_exercise_outside_present_either() {
 
     let built_in = following("#lesson=two-writers-two-values&step=5");
     assert!(is_held(&built_in, Presenter::Student) && !is_held(&built_in, Presenter::Teacher));
+}
+
+/// The tab that `?print` opens for a hash.
+fn paper(storage: &Fake, hash: &str) -> Tab {
+    let storage = storage.new_tab();
+    let mut workspace = Workspace::new(Library::new(Box::new(storage.clone()), 0));
+    workspace.homework = Homework::new(Box::new(storage.clone()), 0, Setting::Paper);
+    let session = workspace.commit(Session::default().begun_by(asked(hash).expect(hash)));
+    Tab { storage, workspace, session }
+}
+
+fn link_of(markdown: &str) -> String {
+    format!("#{}", Route::Markdown(markdown.into(), 0).fragment().expect("a link"))
+}
+
+#[test]
+fn a_printout_withholds_an_assignments_answers_until_they_are_paid_for() {
+    for hash in [link_of(&markdown()), PRACTICE.into()] {
+        let storage = Fake::default();
+        let mut printout = paper(&storage, &hash);
+        assert_eq!(printout.session.withheld_tasks(Presenter::Teacher).len(), 2);
+        assert!(storage.shared().is_empty());
+        printout.act(Presenting::ShowAnswers);
+        assert!(printout.session.withheld_tasks(Presenter::Teacher).is_empty());
+
+        let page = Tab::load(storage.new_tab(), &hash, Arrival::Visit);
+        let question = page.workspace.homework.question(&page.session).expect("an attempt");
+        assert_eq!(question.attempts[0].tasks_done(&question.study), 2);
+    }
+}
+
+#[test]
+fn a_withheld_handout_ends_at_the_open_exercise() {
+    let study = study(&following(&link_of(include_str!("../steps/homework.md"))));
+    let last_steps = |Handout { parts, key }: Handout| {
+        (parts.concat().last().map(|it| it.step), key.last().map(|it| it.step))
+    };
+    assert_eq!(last_steps(Handout::of(&study)), (Some(4), Some(8)));
+    assert_eq!(last_steps(Handout::of(&study).withholding(&study.tasks)), (Some(4), Some(3)));
+}
+
+#[test]
+fn the_printouts_of_an_author_and_of_a_built_in_lesson_have_the_answers() {
+    let is_withheld = |tab: &Tab| !tab.session.withheld_tasks(Presenter::Teacher).is_empty();
+    let mut author = week();
+    author.title("Week 6");
+    author.workspace.share(&author.session);
+    assert!(!is_withheld(&paper(&author.storage, &link_of(&author.session.markdown()))));
+    assert!(!is_withheld(&paper(&Fake::default(), "#lesson=gossip")));
+
+    let mut student = student_at(0);
+    student.workspace.share(&student.session);
+    assert!(is_withheld(&paper(&student.storage, &link_of(&markdown()))));
 }

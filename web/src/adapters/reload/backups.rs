@@ -1,7 +1,7 @@
 //! Backs up what a page has noted in the tab's storage, for the time that another page has the tab.
 //! A link to another path, such as a release's directory, loads a page that overwrites those notes.
 
-use dynamo_session::storage::workspace::PAGE_NOTES;
+use dynamo_session::storage::workspace::{PAGE_NOTES, SCREEN_NOTES};
 use js_sys::{Array, JSON};
 use wasm_bindgen::{JsCast, JsValue};
 
@@ -14,8 +14,9 @@ const PREFIX: &str = "left.";
 /// Nobody may ever return to a page, so older backups make room.
 const MOST_BACKUPS: usize = 8;
 
+/// The names of the notes. A backup has their texts in this order, so new ones come last.
 fn notes() -> impl Iterator<Item = &'static str> {
-    PAGE_NOTES.into_iter().chain(VIEW_NOTES)
+    PAGE_NOTES.into_iter().chain(VIEW_NOTES).chain(SCREEN_NOTES)
 }
 
 fn name_for(load: u64) -> String {

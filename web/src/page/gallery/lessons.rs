@@ -60,7 +60,8 @@ pub(crate) fn Lessons(props: &LessonsProps) -> Html {
             <div class="actions">
                 if surface.navigation { { tag::button("button is-small", CREATE, create) } }
                 { tag::button("button is-small", "Edit lesson", props.on_edit.clone()) }
-                { forget }
+                // An embed has no progress of its own, and its results belong to its host.
+                if surface.stores { { forget } }
                 <a class="link" href="?print" target="_blank" rel="noopener">{ "For teachers: handouts, SCORM packages, embeds" }</a>
             </div>
         </div>

@@ -9,9 +9,9 @@ use crate::kit::tag;
 use crate::platform::progress;
 use crate::state::dialogs::Open;
 use crate::state::store::Dispatch;
-use crate::state::surface::Surface;
 
-const ERASED: &str = "This deletes the scores, attempts and finished chapters of everyone who has used this browser, and cannot be undone. Your own documents stay.";
+const ERASED: &str = "This deletes the scores, answers and finished chapters of everyone who has used this site in this browser, and cannot be undone. Your own documents stay, and so does the count of attempts.";
+const NOT_ERASED: &str = "It cannot reach work in an embed on another site. To delete that, open the course page in a new tab, and choose Delete beside the attempt.";
 
 /// The progress is no part of the session, so this event tells of its end.
 const ERASURE: &str = "dynamo:progress-erased";
@@ -31,16 +31,14 @@ pub(crate) fn reset_progress_dialog(dispatch: &Dispatch, on_close: Callback<()>)
     let dispatch = dispatch.clone();
     let erase = Callback::from(move |_: MouseEvent| {
         progress::forget();
-        // In an embed, the results belong to the host.
-        if Surface::of(&dispatch.session()).stores {
-            dispatch.dispatch(Action::ForgetResults);
-        }
+        dispatch.dispatch(Action::ForgetResults);
         dispatch.close_dialog();
         let _ = Event::new(ERASURE).map(|event| gloo_utils::window().dispatch_event(&event));
     });
     html! {
         <Dialog id="forget" title="Reset lesson progress?" {on_close}>
             { tag::hint(ERASED) }
+            { tag::hint(NOT_ERASED) }
             { tag::button("button is-main", "Erase all progress", erase) }
         </Dialog>
     }

@@ -7,11 +7,11 @@ use dynamo_session::trace::shared::without_waiting;
 use dynamo_sim::english;
 use yew::prelude::*;
 
-use crate::adapters::{files, library, upkeep};
+use crate::adapters::{files, upkeep};
 use crate::kit::anchored::Anchored;
 use crate::kit::hooks::use_window_event;
 use crate::kit::tag;
-use crate::platform::{date, presentation};
+use crate::platform::{date, presentation, storage};
 use crate::state::dialogs::Open;
 use crate::state::store::{Dispatch, use_dispatch};
 use crate::words::{OPEN_A_FILE, SAVE_AS_A_FILE};
@@ -32,7 +32,7 @@ pub(super) fn create_lesson(dispatch: &Dispatch) {
 pub(crate) fn YourWork() -> Html {
     let (dispatch, update) = (use_dispatch(), use_force_update());
     let update = move |_: &Event| update.force_update();
-    use_window_event(library::CHANGED, update.clone());
+    use_window_event(storage::CHANGED, update.clone());
     use_window_event("storage", update);
     // An earlier release in another tab may have added documents since this page was loaded.
     upkeep::use_import(&dispatch);

@@ -3,6 +3,7 @@
 use dynamo_session::address::left_out;
 use dynamo_session::document::route::Route;
 use dynamo_session::session::Session;
+use dynamo_sim::history::Place;
 use yew::prelude::*;
 
 use super::copy::{Copied, line};
@@ -17,6 +18,8 @@ const SAFE: usize = 2_000;
 const CONTAINS_ANSWERS: &str = "A lesson's links, embed code and files contain its answers. A determined student can look them up, so use paper for exams.";
 const FROM_THE_START: &str =
     "The link opens the whole lesson at its first step. Nothing is uploaded.";
+const ONLY_THE_BRANCH: &str = "The link contains only the branch that is shown, and opens it at the current simulation time. The file has all branches. Nothing is uploaded.";
+const ONLY_THE_ORIGINAL: &str = "The link contains the original run without its branches, and opens it at the current simulation time. The file has all branches. Nothing is uploaded.";
 const ONLY_THE_COPY: &str = "The link contains only this copy, and opens it at the current simulation time. Nothing is uploaded.";
 
 /// The link as it is chosen now.
@@ -84,8 +87,11 @@ impl Link {
     }
 
     fn explanation(&self, subject: &Subject) -> &'static str {
+        let document = &subject.session.document;
         if subject.session.is_slide_copy() {
             ONLY_THE_COPY
+        } else if !subject.is_lesson() && !document.tree.branches().is_empty() {
+            if document.place == Place::Trunk { ONLY_THE_ORIGINAL } else { ONLY_THE_BRANCH }
         } else if !subject.is_lesson() {
             "The link contains the whole run and opens it at the current simulation time. Nothing \
              is uploaded."

@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 use super::builder::Builder;
 use super::copy::line;
-use super::exports::LIMIT_ATTEMPTS;
+use super::exports::{LIMIT_ATTEMPTS, package_size};
 use super::{LINK, local, teaching};
 use crate::adapters::address;
 use crate::adapters::embed_code::{Embedding, Kind};
@@ -58,6 +58,11 @@ pub(crate) fn SharePractice(props: &SharePracticeProps) -> Html {
     let package = |name: &'static str, package: Package| {
         tag::button("button", name, package.download(TITLE, &format!("#{fragment}"), &dispatch))
     };
+    let mark = if *is_same {
+        format!("seed={}", practice.seed)
+    } else {
+        format!("Assignment: {}", practice_link::assignment_salt(practice))
+    };
     let embedding = Ok(Embedding::new(Kind::Practice, &fragment, TITLE));
     html! {
         <Dialog id="share" title="Share" on_close={on_close.clone()}>
@@ -72,7 +77,7 @@ pub(crate) fn SharePractice(props: &SharePracticeProps) -> Html {
                 { local::warning(Package::Html.download(TITLE, &format!("#{fragment}"), &dispatch)) }
                 { line(LINK, "Link to these problems", &Ok(format!("{}#{fragment}", site.address)), &copied) }
             </section>
-            { teaching::results(&hand_in::practice_code(practice)) }
+            { teaching::results(&hand_in::practice_code(practice), Some(mark)) }
             <section>
                 { tag::heading("Files and paper") }
                 { tag::hint("The SCORM package reports each answer and the score to your platform; links and HTML files report nothing. A determined student can look up the answers, so use paper for exams.") }
@@ -81,6 +86,7 @@ pub(crate) fn SharePractice(props: &SharePracticeProps) -> Html {
                     { package("HTML file", Package::Html) }
                     if !is_withheld { <a class="button" href={address::with_fragment(Form::Paper, &practice.fragment())} target="_blank" rel="noopener">{ "Printable sheet and key" }</a> }
                 </div>
+                { package_size() }
                 { tag::hint(if *is_same { LIMIT_ATTEMPTS } else { NEW_PROBLEMS }) }
             </section>
             if *is_withheld { { withheld::section(&dispatch.session(), &dispatch, |_| {}) } }

@@ -6,14 +6,17 @@ use yew::prelude::*;
 
 use crate::kit::tag;
 
-/// How a teacher without a learning platform gets results, and the code that those must have.
-pub(crate) fn results(code: &str) -> Html {
+/// How a teacher without a learning platform gets results, and the code that those must have. A
+/// practice set needs a `further` mark, because its code stands only for its kinds of problems.
+pub(crate) fn results(code: &str, further: Option<String>) -> Html {
     html! {
         <section>
             { tag::heading("Results") }
             <p class="hint">
                 { "Without a learning platform, students choose Hand in on the last page, and send you a text. It has the code " }
-                <b class="hand-in-code mono">{ code }</b>{ " if it is for this assignment." }
+                <b class="hand-in-code mono">{ code }</b>
+                if let Some(further) = further { { " and " }<b class="mono">{ further }</b> }
+                { " if it is for this assignment." }
             </p>
         </section>
     }
@@ -23,12 +26,16 @@ pub(crate) fn results(code: &str) -> Html {
 pub(crate) fn slide_copy(session: &Session, on_share_document: Callback<MouseEvent>) -> Html {
     let interruption = session.presentation.interruption().filter(|_| session.is_slide_copy());
     let Some(Interruption { slide, origin }) = interruption else { return Html::default() };
-    let whole = if origin == Origin::Lesson { "lesson" } else { "document" };
+    let (whole, missing) = match origin {
+        Origin::Lesson => ("lesson", "text, questions and later steps"),
+        Origin::YourWork | Origin::Editor => ("document", "text, questions and later steps"),
+        Origin::Run => ("run", "later steps and branches"),
+    };
     html! {
         <div class="work-warning is-copy">
             <p>
                 <b>{ format!("This shares only your copy of slide {slide}.") }</b>
-                { format!(" It lacks the {whole}’s text, questions and later steps.") }
+                { format!(" It lacks the {whole}’s {missing}.") }
             </p>
             { tag::button("button is-main", format!("Exit and share the {whole}"), on_share_document) }
         </div>

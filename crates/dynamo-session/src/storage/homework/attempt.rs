@@ -121,8 +121,20 @@ impl HomeworkAttempt {
         !self.is_own() && self.assignment != self.lesson
     }
 
+    /// The number that tells its assignment from others with the same kinds of problems.
+    pub(super) fn salt(&self) -> Option<u32> {
+        let (_, salt) = self.assignment.rsplit_once("&salt=")?;
+        salt.parse().ok().filter(|salt| *salt > 0)
+    }
+
+    /// Whether all tabs share it. Before its first graded work, an attempt at an assignment stays in
+    /// its tab.
+    pub(super) fn belongs_on_device(&self) -> bool {
+        self.number.is_some() || self.is_own()
+    }
+
     /// Its name in storage.
-    pub(super) fn key(&self) -> String {
+    pub fn key(&self) -> String {
         format!("{ATTEMPT}{}.{}", self.lesson, self.id)
     }
 

@@ -253,6 +253,24 @@ impl Homework {
         self.answer(session, &question, &attempt)
     }
 
+    /// Deletes one of the question's attempts. The result asks about the others, or else starts anew.
+    pub fn delete_attempt(&mut self, session: &Session, attempt: &HomeworkAttempt) -> Session {
+        let Some(question) = self.question(session) else { return session.clone() };
+        self.store.delete(attempt);
+        if attempt.id == import::EARLIER {
+            import::erase_lesson(&mut self.store, &attempt.study(&question.study));
+        }
+        self.store.remove(Scope::Tab, LAST_NAME);
+        let mut attempts = question.attempts.clone();
+        attempts.retain(|other| other.key() != attempt.key());
+        if attempts.is_empty() {
+            return self.start_as_another_student(session);
+        }
+        let study = question.study.clone();
+        self.state = State::Asking(Rc::new(ResumeQuestion { study, attempts }));
+        session.clone()
+    }
+
     fn answer(
         &mut self,
         session: &Session,

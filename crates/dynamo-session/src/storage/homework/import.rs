@@ -152,6 +152,18 @@ pub(super) fn with_drawn_problems(store: &Store, study: &Study) -> Option<Study>
     Some(study.with_seed(seed.parse().ok()?))
 }
 
+/// Erases the work on one lesson, which would otherwise be imported again.
+pub(super) fn erase_lesson(store: &mut Store, study: &Study) {
+    for name in OldWork::read(store, Scope::Browser, "", study).names {
+        store.remove(Scope::Browser, &name);
+    }
+    if results_of(store, &study.id).is_some() {
+        let others = results(store).into_iter().filter(|(id, _)| *id != *study.id);
+        let lines: Vec<String> = others.map(|(id, json)| format!("{id} {json}")).collect();
+        store.write(Scope::Browser, RESULTS, &lines.join("\n"));
+    }
+}
+
 /// Erases the work on the device, which would otherwise be imported again.
 pub(super) fn erase(store: &mut Store) {
     store.remove(Scope::Browser, RESULTS);

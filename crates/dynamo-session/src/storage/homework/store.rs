@@ -11,6 +11,8 @@ use crate::storage::library::{Scope, Storage};
 
 /// In the tab's storage, before a lesson's ID or an assignment: the key of this tab's attempt at it.
 const CHOSEN: &str = "homework.of-tab.";
+/// On the device, before the key of a deleted attempt: its number, without any of its work.
+const DELETED: &str = "deleted-";
 
 /// How long a student's work lasts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -70,7 +72,7 @@ impl Store {
         self.storage.as_ref()?.read(scope, name)
     }
 
-    fn write(&self, scope: Scope, name: &str, text: &str) -> bool {
+    pub(crate) fn write(&self, scope: Scope, name: &str, text: &str) -> bool {
         self.storage.as_ref().is_some_and(|storage| storage.write(scope, name, text))
     }
 
@@ -108,9 +110,12 @@ impl Store {
         }
     }
 
+    fn parse(&self, scope: Scope, key: &str) -> Option<HomeworkAttempt> {
+        serde_json::from_str(&self.read(scope, key)?).ok()
+    }
+
     pub(crate) fn load(&self, key: &str) -> Option<HomeworkAttempt> {
-        let read = |scope| serde_json::from_str::<HomeworkAttempt>(&self.read(scope, key)?).ok();
-        match (read(Scope::Tab), read(Scope::Browser)) {
+        match (self.parse(Scope::Tab, key), self.parse(Scope::Browser, key)) {
             // A duplicate of this tab has begun the graded work since.
             (Some(in_tab), Some(shared)) if in_tab.number.is_none() && shared.number.is_some() => {
                 Some(shared)
@@ -130,14 +135,55 @@ impl Store {
         if attempt.number.is_none() && !attempt.begun_tasks(study).is_empty() {
             attempt.number = Some(self.last_number(&attempt, study) + 1);
         }
-        if attempt.number.is_some() || attempt.is_own() {
-            let json = serde_json::to_string(&attempt).unwrap_or_default();
-            self.is_device_refused = !self.write(Scope::Browser, &attempt.key(), &json);
+        if attempt.belongs_on_device() {
+            self.is_device_refused = !self.save_on_device(&attempt);
             if !self.is_device_refused {
-                return self.remove(Scope::Tab, &attempt.key());
+                return;
             }
         }
         self.save_in_tab(&attempt);
+    }
+
+    /// Moves an attempt from the tab to the device. False if the device refuses it.
+    fn save_on_device(&mut self, attempt: &HomeworkAttempt) -> bool {
+        let json = serde_json::to_string(attempt).unwrap_or_default();
+        let is_stored = self.write(Scope::Browser, &attempt.key(), &json);
+        if is_stored {
+            self.remove(Scope::Tab, &attempt.key());
+        }
+        is_stored
+    }
+
+    /// Writes the attempts again that the device has refused.
+    pub(crate) fn retry(&mut self) {
+        let mut is_refused = false;
+        for key in self.names(Scope::Tab, ATTEMPT) {
+            let Some(attempt) = self.parse(Scope::Tab, &key) else { continue };
+            // Another tab may have found room first, and gone on with this attempt.
+            let is_outdated =
+                self.parse(Scope::Browser, &key).is_some_and(|it| it.changed > attempt.changed);
+            if attempt.belongs_on_device() && !is_outdated {
+                is_refused |= !self.save_on_device(&attempt);
+            }
+        }
+        if is_refused {
+            self.is_device_refused = true;
+        } else if self.is_device_refused {
+            self.probe();
+        }
+    }
+
+    /// Deletes an attempt with its name and answers. Its number stays taken, so that a later attempt
+    /// is not handed in as the first.
+    pub(crate) fn delete(&mut self, attempt: &HomeworkAttempt) {
+        self.remove(Scope::Browser, &attempt.key());
+        self.remove(Scope::Tab, &attempt.key());
+        if attempt.number.is_some() {
+            let mut count = attempt.emptied();
+            count.number = attempt.number;
+            let json = serde_json::to_string(&count).unwrap_or_default();
+            self.write(Scope::Browser, &format!("{DELETED}{}", attempt.key()), &json);
+        }
     }
 
     pub(crate) fn save_in_tab(&mut self, attempt: &HomeworkAttempt) {
@@ -145,7 +191,9 @@ impl Store {
     }
 
     fn last_number(&self, attempt: &HomeworkAttempt, study: &Study) -> usize {
-        let others = self.on_device(&key_prefix(study));
+        let prefix = key_prefix(study);
+        let mut others = self.on_device(&prefix);
+        others.extend(self.on_device(&format!("{DELETED}{prefix}")));
         let rivals = others.iter().filter(|other| other.is_at_same_assignment(attempt));
         rivals.filter_map(|other| other.number).max().unwrap_or(0)
     }

@@ -4,7 +4,7 @@
 //! be kept complete.
 
 use super::{
-    DocumentStatus, Library, Listed, Scope, Version, belongs_to, holder_key, name, old_id,
+    DocumentStatus, Library, Listed, Scope, Version, belongs_to, holder_key, name, old_id, unsaved,
 };
 
 /// A key that was removed, with its text.
@@ -39,6 +39,13 @@ impl Library {
         keys.filter_map(|key| self.take(key)).collect()
     }
 
+    /// Removes the texts about a document that wait for room, or they would outlive it.
+    fn take_unsaved_keys_of(&self, id: &str) -> Vec<Removed> {
+        let storage = &*self.storage;
+        let keys = unsaved::names(storage).into_iter().filter(|key| belongs_to(key, id));
+        keys.filter_map(|key| Some(Removed { text: unsaved::take(storage, &key)?, key })).collect()
+    }
+
     /// The only remover of stored entries. `names` are those of the browser's storage.
     fn remove_keys(&self, id: &str, names: &[String]) -> Belongings {
         let held_name = self.stored(id).map(|entry| holder_key(&entry));
@@ -47,7 +54,9 @@ impl Library {
         // It is not copied yet, as when there was no room, so only its old keys can be removed.
         let is_only_original = !self.has_entry(id) && self.original(id).is_some();
         self.storage.remove(Scope::Browser, &name(id));
-        let mut attachments = self.take_keys_of(id, names);
+        // A waiting text is the newer one, so it comes first when both are restored.
+        let mut attachments = self.take_unsaved_keys_of(id);
+        attachments.extend(self.take_keys_of(id, names));
         attachments.extend(held_name.and_then(|key| self.take(&key)));
         match old_id(id) {
             Some(old_id) if is_only_original => {
@@ -76,7 +85,7 @@ impl Library {
         self.remove_keys(&base.id, names)
     }
 
-    /// Deletes documents in one step of Undo, which may make room for those that are not stored.
+    /// Deletes documents in one step of Undo.
     pub(crate) fn delete(&mut self, ids: &[String], status: DocumentStatus) {
         let names = self.storage.names(Scope::Browser);
         for id in ids {
@@ -87,7 +96,6 @@ impl Library {
             self.deleted
                 .push(Deleted { row: Listed { id: version.id, entry, status }, belongings });
         }
-        self.retry();
     }
 
     /// Undoes the last deletion. False if there is none.
@@ -136,10 +144,8 @@ impl Library {
     }
 
     fn write_if_absent(&self, key: &str, text: &str) {
-        let is_absent = self.storage.read(Scope::Browser, key).is_none();
-        // Without room, the tab keeps it beside the entry, which is not stored either.
-        if is_absent && !self.storage.write(Scope::Browser, key, text) {
-            self.storage.write(Scope::Tab, key, text);
+        if unsaved::read(&*self.storage, key).is_none() {
+            unsaved::write(&*self.storage, key, text);
         }
     }
 }

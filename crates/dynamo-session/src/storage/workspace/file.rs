@@ -59,6 +59,9 @@ impl Workspace {
         if all.iter().any(|it| it.entry.title == entry.title) {
             entry.remark = "from a file".into();
         }
-        self.store(next, None, entry).reduce(Author::ShowQuestions)
+        let stored = self.store(next, None, entry);
+        // Its link may have been shared from the computer that saved the file.
+        self.share(&stored);
+        stored.reduce(Author::ShowQuestions)
     }
 }

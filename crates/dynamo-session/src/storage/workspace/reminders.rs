@@ -19,14 +19,14 @@ pub(super) struct StoredReminders {
     document: Option<Handle>,
     id: Option<String>,
     answers: String,
-    /// The hash of its lesson as it was opened, which may have been shared from elsewhere.
+    /// The hash of its lesson as it was opened from a link or a file, which students may have too.
     first_link: Option<String>,
     /// The hash that was last shared in place of an earlier one.
     new_link: Option<String>,
 }
 
 /// The hash of the lesson that the open document is or makes.
-fn link(session: &Session) -> Option<String> {
+pub(super) fn link(session: &Session) -> Option<String> {
     let hash = match session.document.custom_lesson() {
         Some(study) => revision(study.source()?),
         None if session.document.has_own_text() && session.outline().has_questions() => {
@@ -41,7 +41,10 @@ impl Workspace {
     pub(super) fn follow_reminders(&mut self, mut session: Session) -> Session {
         let document = Some(session.handle());
         if self.reminders.document != document {
-            let first_link = if session.document.is_edited { None } else { link(&session) };
+            // The links of a document from the library were noted when they were shared.
+            let is_from_elsewhere =
+                !session.document.is_edited && self.id(session.handle()).is_none();
+            let first_link = if is_from_elsewhere { link(&session) } else { None };
             self.reminders = StoredReminders { document, first_link, ..StoredReminders::default() };
         }
         let Some(id) = self.id(session.handle()).map(String::from) else { return session };
@@ -89,6 +92,7 @@ impl Workspace {
 
     /// Notes that the open lesson has been shared.
     pub fn share(&mut self, session: &Session) {
+        self.note_shared_by_author(session);
         let Some((name, link)) = self.links_and_link(session) else { return };
         let known = self.read(Scope::Browser, &name).unwrap_or_default();
         if !known.split(' ').any(|old| old == link) {

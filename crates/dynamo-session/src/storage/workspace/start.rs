@@ -3,9 +3,9 @@
 
 use std::rc::Rc;
 
+use super::authorship::AUTHORED;
 use super::draft::DRAFT;
 use super::labels::OF_SHOWN;
-use super::presented::AUTHORED;
 use super::trial::TRIAL;
 use super::{EDITING, FREE_PLAY, OPEN, Work, Workspace, is_new_cluster, pointing_to, unreadable};
 use crate::course::study::Study;
@@ -43,7 +43,12 @@ fn is_new_play(session: &Session) -> bool {
 
 impl Workspace {
     /// Notes what the page shows when it closes.
-    pub fn close(&self, session: &Session, hash: &str) {
+    pub fn close(&mut self, session: &Session, hash: &str) {
+        self.retry_writes();
+        if let Some(embedded) = &self.embedded {
+            embedded.store(session);
+        }
+        self.keep_screen(session);
         let session = self.close_trial(session, hash).behind_copy();
         // While this page was in the back/forward cache, another one may have noted its documents.
         self.note_documents(&session);
@@ -75,6 +80,8 @@ impl Workspace {
     /// which the page closed.
     pub fn start(&mut self, begun: Session, hash: &str, arrival: Arrival) -> (Session, bool) {
         self.import_at_start();
+        // The library and the homework have retried their own writes when they were opened.
+        self.retry_step_edits();
         match self.take_trial(hash, arrival) {
             Some(step) => (self.resume_trial(step, hash), true),
             None => self.resume(begun, hash, arrival),

@@ -13,7 +13,7 @@ use crate::document::Handle;
 use crate::document::step_ids::{StepIds, StepLocation};
 use crate::document::unapplied::{StepEdit, StepEdits};
 use crate::session::{Action, Jump, Session, Stored, Unstored};
-use crate::storage::library::{Entry, Revision, Scope, Version};
+use crate::storage::library::{Entry, Revision, Scope, Version, unsaved};
 
 /// Before a document's ID. The tab has this key only while the browser refuses it.
 const EDITS: &str = "edits.";
@@ -45,6 +45,13 @@ pub(super) struct StoredEdits {
     synced: BTreeMap<Handle, Synced>,
     /// The last document that was searched for edits of version 0.2.6.
     imported: Option<Handle>,
+}
+
+impl StoredEdits {
+    /// Whether the browser has refused the edits of any document.
+    pub(super) fn has_unsaved(&self) -> bool {
+        self.synced.values().any(|synced| synced.is_refused)
+    }
 }
 
 impl Synced {
@@ -135,11 +142,53 @@ impl Workspace {
         session
     }
 
+    /// Writes the refused edits again, also those of documents that are not open.
+    pub(super) fn retry_step_edits(&mut self) {
+        let mut all = std::mem::take(&mut self.step_edits.synced);
+        for synced in all.values_mut().filter(|synced| synced.is_refused) {
+            if self.is_stored_at(&synced.version.id, synced.version.revision) {
+                synced.is_refused = !self.write_edits(synced);
+            }
+        }
+        self.step_edits.synced = all;
+
+        // After a reload, only the tab's storage has those of a document that is not open.
+        let storage = &self.library.storage;
+        for key in storage.names(Scope::Tab) {
+            if let Some(id) = key.strip_prefix(EDITS)
+                && let Some(text) = storage.read(Scope::Tab, &key)
+                && let Ok(StoredForm { revision, .. }) = serde_json::from_str(&text)
+                && self.is_stored_at(id, revision)
+                && storage.write(Scope::Browser, &key, &text)
+            {
+                storage.remove(Scope::Tab, &key);
+            }
+        }
+    }
+
+    /// Whether all tabs have this revision of a document, for which the locations of edits hold.
+    fn is_stored_at(&self, id: &str, revision: Revision) -> bool {
+        let is_latest = self.library.get(id).is_some_and(|entry| entry.revision == revision);
+        is_latest && !self.library.is_unstored(id)
+    }
+
     /// Whether another tab has stored edits of a document that this one has yet to see.
     pub(super) fn has_unseen_edits(&self, handle: Handle, id: &str) -> bool {
         let stored = self.read(Scope::Browser, &format!("{EDITS}{id}"));
         let seen = self.step_edits.synced.get(&handle).map(Synced::print);
         stored.is_some() && stored != seen
+    }
+
+    /// Whether a stored document has an edit that is not applied.
+    pub(super) fn has_step_edits(&self, id: &str) -> bool {
+        self.read(Scope::Browser, &format!("{EDITS}{id}")).is_some()
+    }
+
+    /// Removes the unapplied edits of a stored document.
+    pub(super) fn remove_step_edits(&self, id: &str) {
+        let key = format!("{EDITS}{id}");
+        self.library.storage.remove(Scope::Browser, &key);
+        self.library.storage.remove(Scope::Tab, &key);
     }
 
     fn bound_version(&self, handle: Handle) -> Option<Version> {
@@ -192,6 +241,8 @@ impl Workspace {
         let storage = &self.library.storage;
         let key = format!("{EDITS}{}", synced.version.id);
         let text = synced.print();
+        // Undo of a deletion may have left an older text waiting for room.
+        unsaved::take(&**storage, &key);
         // The edits in the browser's storage must stay those of the revision there.
         let is_written = if self.library.is_unstored(&synced.version.id) {
             false
