@@ -7,6 +7,13 @@ use dynamo_core::{Change, Fact, Outcome};
 use dynamo_sim::trace::{Record, Trace};
 use dynamo_sim::{Command, Moment, TraceEvent, View};
 
+/// Whether a record of `ChangeRefused` is about a change that had been accepted. Every node notes
+/// such a rejection as it stores its history, while only one node notes an immediate rejection.
+pub fn is_late_rejection(trace: &Trace, record: &Record) -> bool {
+    let cause = record.cause.and_then(|cause| trace.get(cause));
+    cause.is_some_and(|cause| matches!(cause.event, TraceEvent::DiskAnswered { .. }))
+}
+
 /// It reads all records first, and is then asked about views in the order of time.
 #[derive(Default)]
 pub struct OrderedChanges {
@@ -28,11 +35,9 @@ impl OrderedChanges {
                 self.updates.push(record.moment);
             }
             TraceEvent::Noted { fact: Fact::ChangeRefused { change, .. }, .. } => {
-                // A change that fails later is rejected by every node, as each stores its history.
-                let cause = record.cause.and_then(|cause| trace.get(cause));
-                let is_late =
-                    cause.is_some_and(|it| matches!(it.event, TraceEvent::DiskAnswered { .. }));
-                if !is_late && let Some(index) = self.open.iter().rposition(|it| it == change) {
+                if !is_late_rejection(trace, record)
+                    && let Some(index) = self.open.iter().rposition(|it| it == change)
+                {
                     self.open.remove(index);
                 }
             }

@@ -3,12 +3,13 @@
 
 use std::collections::BTreeMap;
 
+use dynamo_analysis::changes::is_late_rejection;
 use dynamo_core::{BadChange, Change, Fact, Member, NodeId, Strategy};
 use dynamo_lab::rejection::Rejection;
 use dynamo_sim::english::counted_as;
 use dynamo_sim::script::Expectation;
-use dynamo_sim::trace::Refused;
 use dynamo_sim::trace::idle::idle_lines;
+use dynamo_sim::trace::{Record, Refused, Trace};
 use dynamo_sim::{Command, Moment, Run, Script, Setup, TraceEvent};
 
 /// Names the commands that were rejected or never ran, if the script's `expect` permits fewer.
@@ -41,7 +42,7 @@ fn unapplied_lines(run: &Run) -> Vec<String> {
     let (script, trace) = (run.script(), run.trace());
     let mut tracker = Tracker::new(&script.setup);
     let end = trace.count_until(Moment::end_of(script.horizon()));
-    trace.show(0, end, |_, record| tracker.read(&record.event));
+    trace.show(0, end, |_, record| tracker.read(trace, record));
 
     let mut sentences = BTreeMap::new();
     for (line, why) in tracker.rejected {
@@ -54,64 +55,94 @@ fn unapplied_lines(run: &Run) -> Vec<String> {
 }
 
 /// Collects the rejected lines of a trace, except those whose result was already true.
-struct Tracker {
+struct Tracker<'a> {
+    setup: &'a Setup,
     /// The first reason for each line. A workload can have many.
     rejected: BTreeMap<usize, Refused>,
-    pending: Vec<PendingChange>,
-    intended: IntendedRing,
+    /// The membership changes that were ordered and not rejected, oldest first.
+    accepted: Vec<Order>,
+    /// The changes that were rejected after a node had accepted them, once for each order.
+    late_rejections: Vec<Change>,
+    /// Those of `late_rejections` that each node has noted.
+    noted: BTreeMap<NodeId, Vec<Change>>,
 }
 
-/// A membership change that was ordered, and has neither taken effect nor been rejected.
-struct PendingChange {
+/// A line that orders a membership change.
+struct Order {
     line: usize,
     change: Change,
     /// Whether an earlier line had ordered the same result.
     is_repetition: bool,
 }
 
-impl Tracker {
-    fn new(setup: &Setup) -> Self {
+impl<'a> Tracker<'a> {
+    fn new(setup: &'a Setup) -> Self {
         Tracker {
+            setup,
             rejected: BTreeMap::new(),
-            pending: Vec::new(),
-            intended: IntendedRing::of(setup),
+            accepted: Vec::new(),
+            late_rejections: Vec::new(),
+            noted: BTreeMap::new(),
         }
     }
 
-    fn read(&mut self, event: &TraceEvent) {
-        match event {
+    fn read(&mut self, trace: &Trace, record: &Record) {
+        match &record.event {
             TraceEvent::CommandRefused { line, command, why }
                 if !self.is_already_true(command, why) =>
             {
                 self.rejected.entry(*line as usize).or_insert_with(|| why.clone());
             }
             TraceEvent::CommandApplied { line, command: Command::Membership { change, .. } } => {
-                self.pending.push(PendingChange {
-                    line: *line as usize,
-                    change: change.clone(),
-                    is_repetition: self.intended.has(change),
-                });
-                self.intended.apply(change);
+                let is_repetition = self.intended().has(change);
+                let order = Order { line: *line as usize, change: change.clone(), is_repetition };
+                self.accepted.push(order);
             }
             // Two nodes can each accept a change, although only one of the two is possible.
-            TraceEvent::Noted { fact: Fact::ChangeRefused { change, why }, .. } => {
-                if let Some(ended) = self.end(change)
-                    && !(ended.is_repetition && is_about_the_result(*why))
-                {
-                    self.rejected.insert(ended.line, Refused::Membership(*why));
+            TraceEvent::Noted { node, fact: Fact::ChangeRefused { change, why } } => {
+                let is_news = !is_late_rejection(trace, record) || self.note_late(*node, change);
+                if is_news {
+                    self.reject_latest(change, *why);
                 }
             }
-            TraceEvent::Noted { fact: Fact::ChangeInEffect { change, .. }, .. } => {
-                self.end(change);
+            // A node without a history notes all of it again.
+            TraceEvent::Noted { node, fact: Fact::FetchesRing } => {
+                self.noted.remove(node);
             }
             _ => {}
         }
     }
 
-    /// Removes the latest pending order of a change. Every node notes its end, and the first counts.
-    fn end(&mut self, change: &Change) -> Option<PendingChange> {
-        let index = self.pending.iter().rposition(|pending| pending.change == *change)?;
-        Some(self.pending.remove(index))
+    /// Records that a node has noted a late rejection, and returns whether it is the first to do so.
+    fn note_late(&mut self, node: NodeId, change: &Change) -> bool {
+        let count = |changes: &[Change]| changes.iter().filter(|other| *other == change).count();
+        let noted = self.noted.entry(node).or_default();
+        noted.push(change.clone());
+        let is_first = count(noted) > count(&self.late_rejections);
+        if is_first {
+            self.late_rejections.push(change.clone());
+        }
+        is_first
+    }
+
+    /// Takes back the latest order of a change.
+    fn reject_latest(&mut self, change: &Change, why: BadChange) {
+        let Some(index) = self.accepted.iter().rposition(|order| order.change == *change) else {
+            return;
+        };
+        let order = self.accepted.remove(index);
+        if !(order.is_repetition && is_about_the_result(why)) {
+            self.rejected.insert(order.line, Refused::Membership(why));
+        }
+    }
+
+    /// The ring that the setup and the accepted commands ask for.
+    fn intended(&self) -> IntendedRing {
+        let mut ring = IntendedRing::of(self.setup);
+        for order in &self.accepted {
+            ring.apply(&order.change);
+        }
+        ring
     }
 
     /// Whether a command was rejected only because there was nothing left to do.
@@ -122,7 +153,7 @@ impl Tracker {
             | (Command::Machine(..), Refused::AlreadySo(_)) => true,
             // The node that gives such a reason may not have heard of an earlier change yet.
             (Command::Membership { change, .. }, Refused::Membership(why)) => {
-                is_about_the_result(*why) && self.intended.has(change)
+                is_about_the_result(*why) && self.intended().has(change)
             }
             _ => false,
         }
@@ -134,7 +165,7 @@ fn is_about_the_result(why: BadChange) -> bool {
     matches!(why, BadChange::Member(_) | BadChange::NoMember(_) | BadChange::Same)
 }
 
-/// The ring that the setup and the accepted commands ask for.
+/// What membership changes can alter about a ring.
 struct IntendedRing {
     members: BTreeMap<NodeId, Member>,
     replicas: u8,

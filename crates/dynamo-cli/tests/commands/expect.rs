@@ -104,6 +104,21 @@ fn a_failed_request_and_a_result_that_is_already_true_have_taken_effect() {
 }
 
 #[test]
+fn each_order_of_a_membership_change_has_its_own_outcome() {
+    for lines in [
+        // The first departure of n4 takes effect while the second one is under way.
+        "at 500ms isolate n2; at 1s decommission n4 via n1; at 2s join n4 via n1; \
+         at 3s decommission n3 via n2; at 4s decommission n4 via n1; at 5s heal",
+        // n4 never left, so the result of the join is already true.
+        "at 1s decommission n3 via n1; at 1.0001s decommission n4 via n2; at 25s join n4",
+    ] {
+        assert_eq!(exit_code(lines, "expect rejected=0"), 1, "{lines}");
+        let (code, _, error) = dynamo(&["check", "-"], &script(lines, "expect rejected=1"));
+        assert_eq!(code, 0, "{lines}: {error}");
+    }
+}
+
+#[test]
 fn sweep_timeline_and_shrink_ignore_the_rule() {
     let lines = "set w=4; at 31s heal";
     for arguments in [&["sweep", "-", "--seeds=0..2"][..], &["timeline", "-"], &["shrink", "-"]] {
