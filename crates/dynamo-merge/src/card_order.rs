@@ -50,15 +50,17 @@ fn next_on_each_card(lines: &[CardLine], cards: &[VecDeque<usize>]) -> Vec<Optio
         Some(common) if !is_next_on_all_its_cards(first) => {
             only(&|at| !lines[at].is_choice && lines[at].depth == lines[common].depth)
         }
+        // Either `first` is next on all its cards, or only choices are next and it must be split.
         _ => only(&|at| at == first),
     }
 }
 
 /// One line that shows on each card what that card has in its `sources` line.
 fn combine(lines: &[CardLine], sources: &[Option<usize>]) -> Option<CardLine> {
-    let (result, sides) = sources.split_last()?;
+    let (result_source, side_sources) = sources.split_last()?;
+    // The result's line or, if the result waits, that of the last sibling that advances.
     let model = &lines[*sources.iter().flatten().last()?];
-    let mut line = match result {
+    let mut line = match result_source {
         Some(_) => model.clone(),
         None => CardLine {
             row: model.row,
@@ -71,9 +73,11 @@ fn combine(lines: &[CardLine], sources: &[Option<usize>]) -> Option<CardLine> {
         },
     };
     let side = |(column, at): (usize, &Option<usize>)| lines[(*at)?].sides[column].clone();
-    line.sides = sides.iter().enumerate().map(side).collect();
-    // A fold would call these lines equal.
-    let has_moved = |(at, own): (&Option<usize>, &Option<_>)| own.is_some() && at != result;
-    line.is_essential |= sides.iter().zip(&model.sides).any(has_moved);
+    line.sides = side_sources.iter().enumerate().map(side).collect();
+    // A line is never folded if a card that has the model line shows another one here, or waits.
+    let has_moved = |(source, in_model): (&Option<usize>, &Option<_>)| {
+        in_model.is_some() && source != result_source
+    };
+    line.is_essential |= side_sources.iter().zip(&model.sides).any(has_moved);
     Some(line)
 }

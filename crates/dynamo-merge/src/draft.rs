@@ -50,12 +50,30 @@ pub struct Draft {
     /// Whether the choices were made in rows that the ancestor had no say in, as up to 0.3.0. It is
     /// not stored, because [`migrated`](crate::migrated) can tell from the IDs of the rows.
     pub keeps_released_rows: bool,
+    /// Whether the ancestor was shown or hidden after choices in the rows of this release. Those
+    /// that have no row now would otherwise pass for choices of an earlier release.
+    pub has_switched_views: bool,
 }
 
 impl Draft {
     /// The draft after a new start, which replaces the choices.
     pub fn starting(&self, start: Start) -> Draft {
-        Draft { start: Some(start), rows: Vec::new(), keeps_released_rows: false, ..self.clone() }
+        Draft {
+            start: Some(start),
+            rows: Vec::new(),
+            keeps_released_rows: false,
+            has_switched_views: false,
+            ..self.clone()
+        }
+    }
+
+    /// The draft after the switch "Show the common ancestor". The choices of both views are kept.
+    pub fn toggling_ancestor(&self) -> Draft {
+        Draft {
+            hides_ancestor: !self.hides_ancestor,
+            has_switched_views: !self.rows.is_empty() && !self.keeps_released_rows,
+            ..self.clone()
+        }
     }
 
     /// The draft after a choice for the row with this ID.
@@ -102,6 +120,9 @@ impl Draft {
             Matching::Whole => format!("\nitem {}", quoted(list)),
             Matching::Position => format!("\nposition {}", quoted(list)),
         }));
+        if self.has_switched_views {
+            text += "\nviews switched";
+        }
         text
     }
 
@@ -118,6 +139,7 @@ impl Draft {
                 ("all", "three-way") => draft.starting(Start::Rule(Rule::ThreeWay)),
                 ("all", _) => draft
                     .starting(column.map_or(Start::Typed(text), |it| Start::Rule(Rule::Keep(it)))),
+                ("views", "switched") => Draft { has_switched_views: true, ..draft },
                 ("item", _) => draft.matching(&text, Matching::Whole),
                 ("position", _) => draft.matching(&text, Matching::Position),
                 ("field", _) => match items(rest).as_deref() {

@@ -16,7 +16,8 @@ pub(crate) enum Evidence {
     Items,
     /// They may be items as well as fields or numbers.
     Undecided,
-    /// No ancestor is visible, or the values are no lists. The texts are read by their looks.
+    /// No ancestor is visible, the values are prose, or their fields repeat or are empty. The texts
+    /// are read by their looks.
     None,
 }
 
@@ -102,8 +103,8 @@ impl<'a> Edit<'a> {
     /// Whether a part has left its position, and appears in one that had another part.
     fn moves_a_part(&self) -> bool {
         let changed = self.before.iter().zip(&self.after).filter(|(old, new)| old != new);
-        let (left, arrived): (Vec<&str>, Vec<&str>) = changed.unzip();
-        left.iter().any(|part| arrived.contains(part))
+        let (departed, arrived): (Vec<&str>, Vec<&str>) = changed.unzip();
+        departed.iter().any(|part| arrived.contains(part))
     }
 
     /// Whether it only adds or only removes whole lines, of which none depends on those around it.

@@ -15,7 +15,7 @@ use crate::json::{Matching, Notation, unquoted};
 
 /// The draft with the same choices. One of this release is returned as it is.
 pub fn migrated(draft: &Draft, ancestry: &Rc<Ancestry>, is_exercise: bool) -> Draft {
-    if draft.rows.is_empty() {
+    if draft.rows.is_empty() || draft.has_switched_views {
         return draft.clone();
     }
     let applied =
@@ -24,8 +24,12 @@ pub fn migrated(draft: &Draft, ancestry: &Rc<Ancestry>, is_exercise: bool) -> Dr
     if applied_today == draft.rows.len() {
         return draft.clone();
     }
-    let released = in_released_rows(draft, ancestry, is_exercise);
-    if has_numbers(draft) || applied(&released) > applied_today { released } else { draft.clone() }
+    let translated = in_released_rows(draft, ancestry, is_exercise);
+    if has_row_indices(draft) || applied(&translated) > applied_today {
+        translated
+    } else {
+        draft.clone()
+    }
 }
 
 /// The draft for the table of 0.3.0, into which the choices of earlier releases are translated.
@@ -37,14 +41,14 @@ fn in_released_rows(draft: &Draft, ancestry: &Rc<Ancestry>, is_exercise: bool) -
         return draft;
     }
     if let Some(matching) = released_matching(&draft, &table) {
-        let released = draft.matching("", matching);
-        if has_numbers(&draft)
-            || count_applied(&draft, &compare(&released)) > count_applied(&draft, &table)
+        let with_old_matching = draft.matching("", matching);
+        if has_row_indices(&draft)
+            || count_applied(&draft, &compare(&with_old_matching)) > count_applied(&draft, &table)
         {
-            draft = released;
+            draft = with_old_matching;
         }
     }
-    replace_numbers(&mut draft, ancestry);
+    replace_row_indices(&mut draft, ancestry);
     let table = compare(&draft);
     with_whole_items(draft, &table)
 }
@@ -68,20 +72,20 @@ fn released_matching(draft: &Draft, table: &Comparison) -> Option<Matching> {
 
 /// The first releases stored row numbers in place of IDs. A number that may now mean another row
 /// gets an ID that no row has, so its typed text is still shown.
-fn replace_numbers(draft: &mut Draft, ancestry: &Rc<Ancestry>) {
+fn replace_row_indices(draft: &mut Draft, ancestry: &Rc<Ancestry>) {
     let numbered = Draft { hides_ancestor: false, ..draft.clone() };
     let table = Comparison::of(ancestry, &numbered, false).table;
-    for (id, _) in draft.rows.iter_mut().filter(|it| is_number(it.0)) {
+    for (id, _) in draft.rows.iter_mut().filter(|it| is_row_index(it.0)) {
         let row = table.rows.get(*id as usize).filter(|_| (*id as usize) < table.lists.unchanged);
         *id = row.map_or(u64::MAX - *id, |it| it.id);
     }
 }
 
-fn has_numbers(draft: &Draft) -> bool {
-    draft.rows.iter().any(|(id, _)| is_number(*id))
+fn has_row_indices(draft: &Draft) -> bool {
+    draft.rows.iter().any(|(id, _)| is_row_index(*id))
 }
 
-fn is_number(id: u64) -> bool {
+fn is_row_index(id: u64) -> bool {
     id <= u64::from(u16::MAX)
 }
 
@@ -90,13 +94,13 @@ fn with_whole_items(mut draft: Draft, table: &Comparison) -> Draft {
     if !table.lists().iter().any(|list| list.content == Content::Text) {
         return draft;
     }
-    let released =
+    let old_items =
         siblings(table).map(|text| released_items(text.unwrap_or_default())).collect_vec();
     for row in table.rows().iter().filter(|row| row.kind == RowKind::Item) {
         if draft.choice(row).is_some() {
             continue;
         }
-        let ids = released_ids(row, &released);
+        let ids = released_ids(row, &old_items);
         let is_orphan = |id: &u64| ids.contains(id) && table.rows().iter().all(|it| it.id != *id);
         if let Some((id, _)) = draft.rows.iter_mut().find(|(id, _)| is_orphan(id)) {
             *id = row.id;

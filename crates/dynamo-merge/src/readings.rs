@@ -29,10 +29,10 @@ impl Comparison {
         line.readings = readings.dedup_by(|one, other| one.value == other.value).collect();
     }
 
-    /// The result of Three-way under one reading, unless that leaves a row open too.
+    /// The whole value under one reading: Three-way, then Union for each row that is still open.
+    /// It ignores the user's choices in rows.
     fn merged_as(&self, draft: &Draft, matching: Matching) -> Option<String> {
         let other = Comparison::with_rule(&self.ancestry, draft, false, TextRule::Split(matching));
-        // Items that compete for one place can both be kept.
         let result = |at| {
             let by_rule = |rule| other.by_rule(Some(rule), at);
             by_rule(Rule::ThreeWay).or_else(|| by_rule(Rule::Union))

@@ -114,3 +114,16 @@ fn a_stored_draft_keeps_the_rows_in_which_its_choices_were_made() {
     let current = choosing(MOVED, by(ThreeWay), &[("tea", 0)]);
     assert_eq!(migrated(&current, &ancestry(MOVED), false), current);
 }
+
+#[test]
+fn a_choice_made_without_the_ancestor_stays_in_that_view_after_reopening() {
+    let hidden = by(ThreeWay).toggling_ancestor();
+    let open_row = fork(LINES, &hidden).rows().last().expect("a row").id;
+    let shown = hidden.with(open_row, Choice::Sibling(1)).toggling_ancestor();
+    assert!(outcome(LINES, &shown).starts_with("milk\neggs\njam\ntea"));
+
+    let stored = Draft::parse(&shown.print()).expect("a draft");
+    let reopened = migrated(&stored, &ancestry(LINES), false);
+    assert_eq!(outcome(LINES, &reopened), outcome(LINES, &shown));
+    assert!(outcome(LINES, &reopened.toggling_ancestor()).starts_with("milk\neggs\njam"));
+}

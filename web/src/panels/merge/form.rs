@@ -252,7 +252,7 @@ fn ancestor(
             "These siblings have no common ancestor: they began with blind writes.".into(),
         ];
     };
-    let toggled = Draft { hides_ancestor: !draft.hides_ancestor, ..Draft::clone(draft) };
+    let toggled = draft.toggling_ancestor();
     let toggle = choose.reform(move |_| toggled.clone());
     let switch = switch("Show the common ancestor", !draft.hides_ancestor, toggle);
     let (value, about) = if draft.hides_ancestor {
