@@ -85,12 +85,22 @@ fn a_join_without_a_zone_among_zones_is_an_error_with_the_remedy() {
         ("when hint-stored add n7", 2),
         ("decommission n6; join n6", 3),
         ("join n7 zone=east; join n8", 3),
+        ("join n7 zone=home; join n8", 3),
         ("until 5s; branch b at 1s; at 1s join n7", 4),
+        ("until 5s; branch a at 1s; at 1s join n7 zone=home; branch b at 1s; at 1s join n7", 6),
     ] {
         let error = error(&format!("{ZONES}; {lines}")).expect(lines);
         assert!(error.starts_with(&format!("line {line},")), "{error}");
         assert!(error.contains("`zone=east` or `zone=west`"), "{error}");
     }
+}
+
+#[test]
+fn a_single_typed_join_needs_its_zone_too() {
+    let setup = ZONES.parse::<Script>().expect("a script").setup;
+    let error = setup.parse_commands("join n7").expect_err("no zone");
+    assert!(error.expected.contains("`zone=east` or `zone=west`"), "{error}");
+    assert!(setup.parse_commands("join n7 zone=home").is_ok());
 }
 
 /// Lesson files and the checksums of saved files contain the printed script.
@@ -113,7 +123,7 @@ fn a_join_whose_zone_is_clear_is_accepted_also_after_printing() {
         "join n6",
         "setup zones=\"home: n1-n3, away: n4 n5\"; join n6",
         &format!("{ZONES}; join n7 zone=north; crash n1; replace n1 with n8"),
-        &format!("{ZONES}; join n7 Zone = home weight=2 via n1; join n8"),
+        &format!("{ZONES}; join n7 Zone = home weight=2 via n1; join n8 zone=home"),
         &format!("{ZONES} names=\"A B C D E F G\"; join G zone=home via A"),
         &format!("{ZONES}; branch b at 1s; at 1s join n7 zone=home; show at 1s of b"),
     ] {

@@ -1,19 +1,19 @@
 //! A `join` without `zone=` puts its node into the zone `home`. In a cluster with other zones that
-//! adds a zone, which takes a replica from the others, so it is a [misreading](super::misreading).
+//! adds a zone, which takes a replica from the others, so it is a misreading.
 //!
-//! `join n7 zone=home` is the same command, and is correct. [`Setup::omits_home_zone`] records which
-//! of the two a text had, so that each is printed as it was written.
+//! `join n7 zone=home` is the same command, and is correct. [`Setup::omits_home_zone`] records whether
+//! a text left the zone out. All such joins are then printed without it, as stored files have them.
 
 use dynamo_core::collections::Set;
 use dynamo_core::{Change, Zone};
 
 use super::words::Words;
-use super::{Command, Line, Script, Setup, read_branch_line};
+use super::{Command, ParseError, Script, Setup, read_branch_line};
 use crate::english;
 
 /// A printed command with `zone=home`, if it would be a misreading without it.
 pub(super) fn spell_out(printed: String, command: &Command, setup: &Setup) -> String {
-    if setup.omits_home_zone || !is_joined_by(command, setup) {
+    if setup.omits_home_zone || !adds_home_zone(command, setup) {
         return printed;
     }
     // Fields come before `via NODE`.
@@ -24,34 +24,45 @@ pub(super) fn spell_out(printed: String, command: &Command, setup: &Setup) -> St
 }
 
 /// Whether a command joins a node to `home`, although the setup has only other zones.
-fn is_joined_by(command: &Command, setup: &Setup) -> bool {
+fn adds_home_zone(command: &Command, setup: &Setup) -> bool {
     let Command::Membership { change: Change::Join(member), .. } = command else { return false };
     member.zone == Zone::default()
         && !setup.zones.is_empty()
         && setup.zones.values().all(|zone| *zone != member.zone)
 }
 
-/// Whether one of these lines joins a node to `home`, although the setup has only other zones.
-pub(super) fn is_joined_in(lines: &[Line], setup: &Setup) -> bool {
-    lines.iter().any(|line| is_joined_by(&line.command, setup))
+/// Whether a line of text, which was read as this command, adds `home` without naming that zone.
+pub(super) fn is_omitted(source: &str, command: &Command, setup: &Setup) -> bool {
+    adds_home_zone(command, setup) && !names_zone(source)
 }
 
-/// Sets [`Setup::omits_home_zone`] from the text of a script's branches, unless the script itself
-/// has the first join to `home`.
+/// Sets [`Setup::omits_home_zone`] if a line of the script's branches leaves the zone out.
 pub(crate) fn read_branches(script: &mut Script, sources: &[&str]) {
     let setup = &script.setup;
-    if setup.zones.is_empty() || is_joined_in(&script.lines, setup) {
-        return;
-    }
-    let joins_home = |source: &&&str| {
-        read_branch_line(setup, 1, source).is_ok_and(|lines| is_joined_in(&lines, setup))
+    let omits_zone = |source: &&str| {
+        let lines = read_branch_line(setup, 1, source).unwrap_or_default();
+        lines.iter().any(|line| is_omitted(source, &line.command, setup))
     };
-    let first_join = sources.iter().find(joins_home);
-    script.setup.omits_home_zone = first_join.is_some_and(|source| !names_zone(source));
+    script.setup.omits_home_zone |= !setup.zones.is_empty() && sources.iter().any(omits_zone);
+}
+
+/// Rejects a single typed line that leaves the zone out.
+pub(super) fn check(source: &str, commands: &[Command], setup: &Setup) -> Result<(), ParseError> {
+    if !commands.iter().any(|command| is_omitted(source, command, setup)) {
+        return Ok(());
+    }
+    Err(ParseError {
+        line: 1,
+        column: 1,
+        found: source.trim().into(),
+        expected: remedy(setup),
+        meant: None,
+        example: None,
+    })
 }
 
 /// Whether a line of text has the field `zone=`.
-pub(super) fn names_zone(source: &str) -> bool {
+fn names_zone(source: &str) -> bool {
     let Ok(mut words) = Words::read(1, source) else { return false };
     std::iter::from_fn(|| words.next()).any(|word| word.is_field() && word.name() == "zone")
 }

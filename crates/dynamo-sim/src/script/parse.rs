@@ -145,8 +145,6 @@ pub(super) struct Reader<'a> {
     pub(super) levels: Levels,
     roster: Roster,
     pace: Pace,
-    /// Whether a line has added the zone `home` to the zones of the setup.
-    has_joined_home: bool,
     /// What to write instead, if the last command may leave out a node or a zone that it needs.
     pub(super) doubt: Option<String>,
 }
@@ -166,7 +164,6 @@ impl<'a> Reader<'a> {
             comments: Vec::new(),
             taken: Set::new(),
             pace: Pace::default(),
-            has_joined_home: false,
             doubt: None,
         }
     }
@@ -198,14 +195,11 @@ impl<'a> Reader<'a> {
         words.finish()
     }
 
-    /// Doubts the first join to the zone `home`, unless it names that zone.
+    /// Doubts a join that adds the zone `home`, unless it names that zone.
     fn check_zone(&mut self, first_new_line: usize, source: &str) {
         let Script { setup, lines, .. } = &mut self.script;
-        if self.has_joined_home || !home_zone::is_joined_in(&lines[first_new_line..], setup) {
-            return;
-        }
-        self.has_joined_home = true;
-        if !home_zone::names_zone(source) {
+        let new_lines = &lines[first_new_line..];
+        if new_lines.iter().any(|line| home_zone::is_omitted(source, &line.command, setup)) {
             setup.omits_home_zone = true;
             self.doubt = Some(home_zone::remedy(setup));
         }
@@ -330,14 +324,17 @@ impl Setup {
         whole_command(Words::in_setup(self, 1, text)?)
     }
 
-    /// The same for a line that may stand for several commands: `crash n1 n2`.
+    /// Reads a typed line that may stand for several commands: `crash n1 n2`. Unlike a stored
+    /// line, it must name the zone of a join.
     #[doc(hidden)]
     pub fn parse_commands(&self, text: &str) -> Result<Vec<Command>, ParseError> {
         let read = Words::in_setup(self, 1, text).and_then(|mut words| {
             let all = commands(&mut words, &[])?;
             words.finish().map(|()| all)
         });
-        read.map_err(|error| examples::add_command(error, text))
+        let commands = read.map_err(|error| examples::add_command(error, text))?;
+        home_zone::check(text, &commands, self)?;
+        Ok(commands)
     }
 }
 

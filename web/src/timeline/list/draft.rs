@@ -3,7 +3,7 @@
 use dynamo_core::Value;
 use dynamo_session::document::unapplied::StepEdit;
 use dynamo_session::session::Author;
-use dynamo_sim::script::{OperationCommand, OperationKind};
+use dynamo_sim::script::{OperationCommand, OperationKind, ParseError};
 use dynamo_sim::{Command, Script, Setup};
 use yew::prelude::*;
 
@@ -37,19 +37,23 @@ fn printed(commands: &[Command], setup: &Setup) -> String {
     commands.iter().map(|command| setup.print_command(command)).collect::<Vec<_>>().join("\n")
 }
 
-/// The commands in one line of the field.
-fn read_line(line: &str, setup: &Setup) -> Result<Vec<Command>, String> {
+/// The commands in one line of the field. `original` has those of the step before the edit.
+fn read_line(line: &str, original: &[Command], setup: &Setup) -> Result<Vec<Command>, String> {
     if line.split_whitespace().next().is_some_and(|word| word.eq_ignore_ascii_case("at")) {
         return Err(format!("In “{line}”, remove “at” and the time. The arrows move a step."));
     }
-    match format!("dynamo 1\nsetup {setup}\nat 0s {line}\n").parse::<Script>() {
-        Ok(script) => Ok(script.lines.into_iter().map(|line| line.command).collect()),
-        // The error of a field is plain text.
-        Err(wrong) => Err(format!(
-            "In “{line}”, expected {}.",
-            wrong.expected_with_example().replace('`', "")
-        )),
+    // The error of a field is plain text.
+    let describe = |wrong: ParseError| {
+        format!("In “{line}”, expected {}.", wrong.expected_with_example().replace('`', ""))
+    };
+    let script: Script =
+        format!("dynamo 1\nsetup {setup}\nat 0s {line}\n").parse().map_err(describe)?;
+    let commands: Vec<Command> = script.lines.into_iter().map(|line| line.command).collect();
+    // A stored join may lack its zone, but one that is typed now may not.
+    if script.setup.omits_home_zone && !commands.iter().all(|command| original.contains(command)) {
+        return setup.parse_commands(line).map_err(describe);
     }
+    Ok(commands)
 }
 
 impl Draft {
@@ -72,7 +76,7 @@ impl Draft {
         }
         commands.clear();
         for line in self.text.lines().filter(|line| !line.trim().is_empty()) {
-            commands.extend(read_line(line, setup)?);
+            commands.extend(read_line(line, &self.original, setup)?);
         }
         // Leaving the field applies it, and that must not delete a step whose text was only cut.
         if commands.is_empty() && !self.original.is_empty() {
