@@ -350,8 +350,7 @@ fn every_step_of_the_transcripts_has_a_sentence() {
         let path = file.unwrap().path();
         if path.extension().is_some_and(|extension| extension == "txt") {
             let (code, story, error) = dynamo(&["explain", path.to_str().unwrap()], "");
-            let expected = if story.contains(" in this cluster.") { 2 } else { 0 };
-            assert!(code == expected && !story.contains(" \n"), "{path:?}\n{story}{error}");
+            assert!(code == 0 && !story.contains(" \n"), "{path:?}\n{story}{error}");
         }
     }
 }

@@ -26,6 +26,10 @@ fn is_authored(version: &Version) -> bool {
     version.values().any(|it| it.contains("Text"))
 }
 
+fn has_all_runs(version: &Version, of: &Version) -> bool {
+    of.iter().all(|(name, script)| version.get(name) == Some(script))
+}
+
 /// Something that the playground shows by itself.
 fn demonstration(session: &Session, below: &mut dyn FnMut(usize) -> usize) -> Option<Action> {
     let risks = Risk::QUESTIONS.concat();
@@ -72,6 +76,9 @@ impl Model {
             for opened in self.opened.iter_mut().filter(|it| it.contains(&before)) {
                 opened.insert(after.clone());
             }
+        } else if before.len() > 1 && has_all_runs(&after, &before) {
+            // A link opens with the branches of its copy, and a further branch goes into that copy.
+            self.stored.remove(&before);
         }
         self.opened[tab].extend(is_authored(&after).then(|| after.clone()));
         self.stored.extend(new.document.identity.is_work.then_some((after, time)));
