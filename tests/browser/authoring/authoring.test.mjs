@@ -62,7 +62,7 @@ journey("the link, the iframe, the HTML file and the SCORM package each contain 
   await button(page, "Share").click();
   const [link, line] = await Promise.all(["#share-link", "#share-embed"].map((id) => page.locator(id).inputValue()));
   const html = await download(page, button(page, "HTML file"));
-  await expect(page.getByText(LOCAL)).toHaveCount(0);
+  await expect(page.getByText(LOCAL)).toContainText("served by your own computer");
   await page.keyboard.press("Escape");
   const chooser = page.waitForEvent("filechooser");
   await tool(page, "Open a file");

@@ -71,7 +71,12 @@ journey("a lesson made by clicking is presented and printed", FREE, async ({ pag
   await expect(page.getByText("Presentation paused.")).toHaveCount(0);
 
   await button(page.getByRole("banner"), "Share").click();
-  await opened(page, await page.getByRole("link", { name: "Print all steps" }).getAttribute("href"));
+  // The click tells the printout that its reader is the author, who gets the answers.
+  const [printout] = await Promise.all([page.context().waitForEvent("page"), page.getByRole("link", { name: "Print all steps" }).click()]);
+  await printout.waitForURL(/\?print/);
+  const address = printout.url();
+  await printout.close();
+  await opened(page, address);
   await page.emulateMedia({ media: "print" });
   await expect(page.getByText("Three replicas store the basket.")).toHaveCount(1);
   await expect(page.getByText("The write of basket from n1 to n3 is held.")).toHaveCount(1);

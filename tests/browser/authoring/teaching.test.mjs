@@ -23,7 +23,7 @@ journey("Present and Edit steps lead Share, and share nothing", WITH_CLIPBOARD, 
   await expect(page.getByText("Presentation paused.")).toHaveCount(0);
   await field(page, "Title").fill("Week 8");
   await button(page.getByRole("banner"), "Share").click();
-  assert.deepEqual((await dialog.locator(".share button").allTextContents()).slice(0, 3), ["Present", "Edit steps", "Copy"]);
+  assert.deepEqual((await dialog.locator(".share button:not(.is-local *)").allTextContents()).slice(0, 3), ["Present", "Edit steps", "Copy"]);
   await expect(dialog.getByText("Your edits have made a new link")).toHaveCount(0);
   assert.deepEqual([await clipboard(page), await sharedLinks(page)], ["my notes", 0]);
 

@@ -34,6 +34,8 @@ journey("Share embeds a run at its beginning with its description, and previews 
   const first = await preview(page);
   await first.getByText(story).waitFor();
   assert.equal((await moment(first)).micros, 0);
+  // A hosted page lacks the warning about this computer.
+  await page.locator(".is-local").evaluate((warning) => { warning.style.display = "none"; });
   for (const action of [page.locator("#share-link"), page.locator("#share-embed"), button(page, "Transcript")]) {
     const { y, height } = await action.boundingBox();
     assert.ok(y + height < page.viewportSize().height * 0.8, "each way to share is in view at once");
