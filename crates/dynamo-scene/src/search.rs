@@ -82,7 +82,7 @@ pub fn described(
         unspoken: Vec::new(),
     };
     let (mut headline, room) = (headline(search, view, events), width - 2.0 * MARGIN);
-    if text_width(&headline, large * 0.92) > room {
+    if text_width(&headline, large) > room {
         headline = brief_headline(search, view, events);
     }
     let headline = fitted(&headline, large * 0.86, room);

@@ -105,7 +105,7 @@ fn result(search: &Search, view: &View, events: usize, is_brief: bool) -> String
                 (2.., Searched::DrawnTree(keys)) if found >= keys => {
                     format!("{one} and {other} had to copy all of {scope}")
                 }
-                _ if is_brief => format!("{stale} in {scope}, {hashes}"),
+                _ if is_brief => format!("{stale} in {scope}"),
                 _ => format!("{stale} in {scope}, found with {hashes}"),
             }
         }
