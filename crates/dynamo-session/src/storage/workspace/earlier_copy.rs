@@ -32,6 +32,13 @@ pub(super) struct EarlierCopies {
     searched: Option<Handle>,
 }
 
+impl EarlierCopies {
+    /// Opens a document without the branches of its copy, which may be what has stopped the program.
+    pub(super) fn skip(&mut self, handle: Handle) {
+        self.searched = Some(handle);
+    }
+}
+
 /// The start of the key that marks a copy of this tree's trunk. The copy's ID follows.
 fn mark_prefix(tree: &BranchTree) -> String {
     format!("copy-of-{}.", revision(&tree.trunk().to_string()))

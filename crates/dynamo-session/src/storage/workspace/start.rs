@@ -174,6 +174,7 @@ impl Workspace {
             session = self.with_authorship(session);
         }
         if is_withheld {
+            self.earlier_copies.skip(session.handle());
             session = session.reduce(Action::Fail(NOT_REOPENED.into()));
         } else if let Some(entry) = closed.filter(|_| is_new_play(&session)) {
             session = session.reduce(pointing_to(&entry));
