@@ -54,7 +54,16 @@ impl Document {
         let steps = self.run.index().steps.all().iter();
         let mut own =
             steps.filter(|step| steps::lines(run.trace(), step).any(|line| added.contains(&line)));
-        let named = own.by_ref().take(MOST_NAMED).map(|step| step.name(&run)).join(", ");
+        let name = |step| {
+            let (new, old): (Vec<usize>, Vec<usize>) =
+                steps::lines(run.trace(), step).partition(|line| added.contains(line));
+            // Commands of one instant share a step, whose name would include the earlier ones.
+            match (&new[..], old.is_empty()) {
+                ([line], false) => run.script().setup.quote_command(&lines[*line].command),
+                _ => step.name(&run),
+            }
+        };
+        let named = own.by_ref().take(MOST_NAMED).map(name).join(", ");
         match own.count() {
             0 => Some(named).filter(|named| !named.is_empty()),
             more => Some(format!("{named} and {more} more")),

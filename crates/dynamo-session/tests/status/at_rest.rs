@@ -5,7 +5,9 @@ use dynamo_core::NodeId;
 use dynamo_scene::layout::Size;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::selection::why;
-use dynamo_session::session::{Action, Explain, Jump, Navigate, Playback, Select, Session};
+use dynamo_session::session::{
+    Action, Explain, Jump, Navigate, Playback, Select, Session, UserInput,
+};
 use dynamo_session::shown::Shown;
 use dynamo_session::shown::health::Report;
 use dynamo_session::shown::ring_data::{Frame, RingData};
@@ -150,4 +152,14 @@ fn the_headline_says_when_all_requests_of_traffic_fail() {
         assert!(headline.ends_with("equests fail"), "{headline}");
         assert!(texts(&at(5_500), size, "legend.risk").is_empty());
     }
+}
+
+#[test]
+fn undo_names_only_its_own_command_among_those_of_one_instant() {
+    let commands = ["set mode=strict", "set w=3", "crash n3"];
+    let session = commands.into_iter().fold(Session::default(), |session, line| {
+        session.reduce(Action::Now(UserInput::Verbatim(line.parse().expect(line))))
+    });
+    let notice = session.reduce(Action::Undo).notice.clone().expect("a notice");
+    assert_eq!(notice.text, "Undone: crash n3.");
 }
