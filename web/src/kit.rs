@@ -5,6 +5,7 @@ pub(crate) mod dialog;
 pub(crate) mod fields;
 pub(crate) mod hooks;
 pub(crate) mod icons;
+pub(crate) mod lock;
 pub(crate) mod pager;
 pub(crate) mod pane;
 pub(crate) mod scheduler;

@@ -17,6 +17,9 @@
 //!   `data-focus`, for `web/assets/speech.js` and `focus.js`.
 //! - **Presses.** `web/assets/presses.js` drops the second click of a double click if the control
 //!   under it, or its label, has changed. No button has a guard of its own.
+//! - **Changes.** A component reads the store and sends it messages, both through `Dispatch`. A
+//!   control that gives a command is wrapped in `kit::lock::for_command`, so that it looks disabled
+//!   while another one waits. Long work is a `kit::slices::Job`, never a timer.
 //! - **Stable controls.** Yew pairs children without keys from the last one, so an `Option` or a `{
 //!   for … }` whose length changes mounts its earlier siblings again, and they lose the focus.
 //!   After a control, write `if let`, or wrap the list in `<>…</>`.

@@ -28,13 +28,14 @@ mod tools;
 
 use std::rc::Rc;
 
-use dynamo_session::session::{Action, Clock, Playback};
+use dynamo_session::session::Playback;
 use yew::prelude::*;
 
-use crate::adapters::clock::{use_playback, use_repeated};
+use crate::adapters::clock::use_playback;
 use crate::adapters::{address, api, history, reload, trap, upkeep};
 use crate::kit::fields::submit_on_click;
 use crate::kit::hooks::{find, focus_first, use_intersection, use_window_event};
+use crate::kit::lock::Lock;
 use crate::lesson::earlier_work::{EarlierWork, use_question};
 use crate::platform::location::Form;
 use crate::state::shown::use_shown;
@@ -47,7 +48,7 @@ use paper::Paper;
 /// The whole page, or the part of it that stands in a page of somebody else.
 #[component]
 pub(crate) fn App() -> Html {
-    let (session, dispatch) = use_session(address::session);
+    let (session, dispatch) = use_session(address::store);
     trap::use_script(&session.document.run);
     let pictured = session.poster().map_or_else(|| session.clone(), Rc::new);
     let shown = use_shown(&pictured);
@@ -55,8 +56,12 @@ pub(crate) fn App() -> Html {
     let open = dispatch.dialogs().current();
     let is_seen = use_intersection(None);
     use_playback(session.player.is_playing() && is_seen, &dispatch);
-    use_repeated(session.player.search().is_some(), Action::Clock(Clock::SearchOn), &dispatch);
-    use_repeated(session.is_loading(), Action::Clock(Clock::LoadOn), &dispatch);
+    let lock = dispatch.lock();
+    // The ring's power buttons are shapes, which only a style can disable.
+    use_effect_with(lock.looks_locked, |looks_locked| {
+        _ = gloo_utils::document_element()
+            .toggle_attribute_with_force("data-locked", *looks_locked);
+    });
     editing::use_current_editors(&dispatch);
     keyboard::use_keys(&dispatch, form);
     use_window_event("click", |click| _ = submit_on_click(click));
@@ -80,7 +85,7 @@ pub(crate) fn App() -> Html {
     html! {
         <ContextProvider<Dispatch> context={dispatch}>
             if let Some(question) = question { <EarlierWork {question} can_leave={form == Form::Page} /> }
-            { body }
+            <ContextProvider<Lock> context={lock}>{ body }</ContextProvider<Lock>>
             if form == Form::Paper { <Notices notice={session.notice.clone()} /> }
             { narration }
         </ContextProvider<Dispatch>>

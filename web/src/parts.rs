@@ -27,6 +27,7 @@ use dynamo_sim::{Command, Time};
 use itertools::Itertools;
 use yew::prelude::*;
 
+use crate::kit::lock::for_command;
 use crate::kit::tag;
 use crate::state::store::Dispatch;
 pub(crate) use abridged::Abridged;
@@ -185,9 +186,9 @@ pub(crate) fn process_button(dispatch: &Dispatch, node: NodeId, is_up: bool) -> 
 pub(crate) fn act_button(dispatch: &Dispatch, name: &str, label: String, command: Command) -> Html {
     let (dispatch, name) = (dispatch.clone(), name.to_string());
     let onclick = Callback::from(move |_| dispatch.dispatch(Action::in_turn(command.clone())));
-    html! {
+    for_command(html! {
         <button type="button" class="button is-small" aria-label={label} {onclick}>{ name }</button>
-    }
+    })
 }
 
 fn not_stored(request: impl Display) -> String {

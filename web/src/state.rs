@@ -1,6 +1,5 @@
 //! Connects the components to the state in `dynamo-session`.
 
-pub(crate) mod dialogs;
 pub(crate) mod shown;
 pub(crate) mod store;
 pub(crate) mod surface;

@@ -1,6 +1,8 @@
 //! The fragment of an address: what it opens, and which one stands for a session.
 
 pub mod entries;
+pub mod history;
+pub mod location;
 pub mod options;
 pub mod practice_link;
 pub mod repair;

@@ -1,5 +1,5 @@
-//! The state of the playground page, without a browser. [`session::Session`] holds it, and every
-//! change is an action for its reducer.
+//! The state of the playground page, without a browser. [`store::Store`] owns it, and every
+//! change is a message to that.
 //!
 //! This crate is internal to the page, and its API may change in any release.
 //!
@@ -7,7 +7,8 @@
 //!
 //! | Term | Meaning |
 //! |---|---|
-//! | `Session` | The whole state of the page. `reduce` returns the state after an action. |
+//! | `Store` | The session, the stored documents, the open dialog and the press that waits |
+//! | `Session` | The open run and all that is shown of it. `reduce` returns the state after an action. |
 //! | `Document` | The open script with its branches and its run. Storage, Undo and grading act on it. |
 //! | `Activity` | What that run is part of: free play, the tour, an example or a lesson |
 //! | `Selection` | What the user looks at. It never changes the document. |
@@ -44,7 +45,7 @@
 //! history entries all store its text. A link keeps only "Why?" and the replay.
 //!
 //! Each layer that the user opens has a history entry, so Back closes it and Forward reopens it
-//! (`address/entries.rs`). `Dispatch` holds the open dialog (`web/src/state/dialogs.rs`), and only
+//! (`address/entries.rs`). The store holds the open dialog (`store/dialogs.rs`), and only
 //! `web/src/page/dialogs.rs` draws it.
 //!
 //! # Owners of state
@@ -57,15 +58,15 @@
 //! | `Reminders` | `document/reminders.rs` | The answers that an author has to check after an edit |
 //! | `OpenReplay` | `document/replay/open.rs` | The changed settings of "What if?", both runs, and the command that is shown |
 //! | `Presentation` | `session/presentation.rs` | The running presentation, the slide that a presenter has left with Esc, and the state to return to from each |
-//! | `Loading` | `session/loading.rs` | The progress of a large run, and the commands that wait for it |
+//! | `Loading` | `session/loading.rs` | The progress of a large run, and the layers that a link opens once it is there |
 //!
 //! Every change ends in `Session::finish`, which brings these up to date. Its comments give the
 //! reasons for its order.
 //!
 //! # Long actions
 //!
-//! The page submits each action to a `Backlog` (`session/backlog.rs`), which makes an *attempt* to
-//! reduce it. An attempt that needs too much simulation is interrupted, and its session is dropped.
+//! The store makes an *attempt* to reduce each press. An attempt that needs too much simulation ends
+//! with `Refusal::Interrupted`, its session is dropped, and the press waits (`store/waiting.rs`).
 //! The simulation goes on in slices, and the next attempt finds its result (`trace/preparation.rs`).
 //! The reducer must therefore change nothing outside the session that it returns, except to extend
 //! a run. `Loading` is for a run that is shown before it has been simulated to its end.
@@ -90,6 +91,7 @@
 //! | `shown` | What components read: the ring's shapes, an exercise's controls, the health chart's data |
 //! | `host` | The commands that the page around an embed gives, their queue, and the results that it receives |
 //! | `files`, `address` | What a file or an address opens, the address of a session, and the entries of the browser's history |
+//! | `store` | What each message changes, what waits, and what is refused meanwhile (`kind.rs`) |
 //!
 //! # Playback
 //!
@@ -117,6 +119,7 @@ pub mod session;
 pub mod shown;
 pub mod status;
 pub mod storage;
+pub mod store;
 pub mod tour;
 pub mod trace;
 pub mod words;

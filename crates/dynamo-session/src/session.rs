@@ -7,7 +7,6 @@ mod adding;
 mod answers;
 mod attempt;
 mod authoring;
-mod backlog;
 mod branches;
 mod commands;
 mod edit;
@@ -59,11 +58,11 @@ use crate::document::replay::OpenReplay;
 use crate::document::{Document, Edit, Handle};
 use crate::selection::Selection;
 use crate::tour::prediction::Guess;
+use crate::trace::refusal::Refusal;
 use crate::trace::{preparation, problems};
 pub use action::Action;
 use action::Interrupts;
 pub use authoring::Author;
-pub use backlog::{Backlog, Reduced};
 pub use branches::Branching;
 pub use hosting::Hosting;
 pub use input::UserInput;
@@ -186,11 +185,11 @@ pub struct Notice {
 }
 
 impl Notice {
-    fn of_progress(number: u32, has_waiting_action: bool, percent: u64) -> Notice {
-        let mut text = String::from("Simulating a large run…");
-        if has_waiting_action {
-            text += " Your action follows.";
-        }
+    pub(crate) fn of_progress(number: u32, has_waiting_command: bool, percent: u64) -> Notice {
+        let text = String::from(match has_waiting_command {
+            true => "Simulating your action… Others are disabled.",
+            false => "Simulating a large run…",
+        });
         let percent = Some(percent);
         Notice { number, is_error: false, is_brief: false, text, percent, unstored: None }
     }
@@ -210,11 +209,11 @@ impl Session {
     /// Why the action is refused.
     pub fn try_reduce(&self, action: impl Into<Action>) -> Result<Session, String> {
         let (next, outcome) = self.reduce_with_outcome(action.into());
-        outcome.map(|()| next)
+        outcome.map(|()| next).map_err(|refusal| refusal.to_string())
     }
 
     /// The reducer: the next state, and whether the action has applied.
-    fn reduce_with_outcome(&self, mut action: Action) -> (Session, Result<(), String>) {
+    pub(crate) fn reduce_with_outcome(&self, mut action: Action) -> (Session, Result<(), Refusal>) {
         let may_leave_slide = self.is_lecture() && action.may_leave_slide();
         let retry_after_lecture = may_leave_slide.then(|| action.clone());
         let keeps_layers = action.keeps_layers();
@@ -226,7 +225,7 @@ impl Session {
         }
         let outcome = next.apply_or_roll_back(|next| next.apply(action));
         if preparation::is_interrupted() {
-            return (next, outcome);
+            return (self.clone(), Err(Refusal::Interrupted));
         }
 
         if let Some(action) = retry_after_lecture
@@ -316,22 +315,37 @@ impl Session {
     }
 
     /// Applies a change completely, or reports why it fails and changes nothing.
-    fn attempt(&mut self, change: impl FnOnce(&mut Session) -> Result<(), String>) {
+    fn attempt(&mut self, change: impl FnOnce(&mut Session) -> Result<(), Refusal>) {
         _ = self.apply_or_roll_back(change);
     }
 
     /// The same, and returns that reason too.
     fn apply_or_roll_back(
         &mut self,
-        change: impl FnOnce(&mut Session) -> Result<(), String>,
-    ) -> Result<(), String> {
+        change: impl FnOnce(&mut Session) -> Result<(), Refusal>,
+    ) -> Result<(), Refusal> {
         let before = self.clone();
         let outcome = change(self);
-        if let Err(why) = &outcome {
+        if let Err(refusal) = &outcome {
             *self = before;
-            self.say(why.clone(), true);
+            self.report(refusal);
         }
         outcome
+    }
+
+    /// Says why a change was rejected. An interruption is no news, because its session is dropped.
+    fn report(&mut self, refusal: &Refusal) {
+        match refusal {
+            Refusal::Rejected(reason) => self.say(reason.clone(), true),
+            Refusal::Interrupted => {}
+        }
+    }
+
+    /// The session with a notice of the store's progress, which is only for showing.
+    pub fn with_notice(&self, notice: Notice) -> Session {
+        let mut shown = self.clone();
+        shown.parts.notice = Some(notice);
+        shown
     }
 
     /// The chosen speed.
@@ -383,8 +397,8 @@ impl Session {
         if matches!(edit, Edit::Annotate(_)) {
             self.leave_text();
         }
-        if let Err(why) = self.rewrite(|it| it.apply(edit)) {
-            self.say(why, true);
+        if let Err(refusal) = self.rewrite(|it| it.apply(edit)) {
+            self.report(&refusal);
         }
     }
 

@@ -9,6 +9,7 @@ pub mod index;
 pub mod order;
 pub(crate) mod preparation;
 pub mod problems;
+pub mod refusal;
 pub(crate) mod rerouted;
 pub mod search;
 pub mod shared;

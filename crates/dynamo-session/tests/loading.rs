@@ -2,8 +2,12 @@
 
 use dynamo_session::session::{Action, Clock, Navigate, Playback, Session};
 use dynamo_session::shown::health::Report;
+use dynamo_session::store::{Message, Reply};
 use dynamo_sim::script::{Line, Trigger};
 use dynamo_sim::{Moment, Time};
+
+use crate::integration::driver::command;
+use crate::integration::slices::{press, store_of};
 
 const LATE: Time = Time(900_000);
 
@@ -35,33 +39,19 @@ fn the_playhead_waits_for_a_far_click_after_stop_and_for_undo() {
 
 #[test]
 #[ignore = "slow"]
-fn a_command_waits_for_the_time_that_is_being_opened() {
-    let put = Action::in_turn("c1 put basket milk".parse::<dynamo_sim::Command>().unwrap());
-    let mut page = opened().reduce(Playback::Aim(Moment::at(LATE))).reduce(put);
-    assert!(page.document.run.known_until() < LATE);
-    assert!(page.notice.as_ref().unwrap().text.ends_with("Your action follows."));
-    assert_eq!(page.saved().bookmark.unwrap().moment.time, LATE, "a second reload keeps it");
-    while page.is_loading() {
-        page = page.reduce(Clock::LoadOn);
-    }
-    let lines = page.document.tree.script(page.document.place).lines;
-    assert!(matches!(lines[..], [Line { trigger: Trigger::At(at), .. }] if at.time >= LATE));
-}
-
-#[test]
-#[ignore = "slow"]
-fn a_waiting_command_outlasts_a_drag_on_the_time_bar() {
-    let put = Action::in_turn("c1 put basket milk".parse::<dynamo_sim::Command>().unwrap());
-    let mut page = opened().reduce(Playback::Aim(Moment::at(LATE))).reduce(put);
+fn a_command_waits_for_the_time_that_is_being_opened_and_outlasts_a_drag() {
+    let mut store = store_of(&opened().reduce(Playback::Aim(Moment::at(LATE))));
+    assert_eq!(press(&mut store, command("c1 put basket milk")), Reply::Waits);
+    assert!(store.session().document.run.known_until() < LATE);
+    assert_eq!(store.session().saved().bookmark.unwrap().moment.time, LATE, "a reload keeps it");
     // The first time has been simulated already, and the second has not.
     for time in [Time(1), Time(800_000)] {
-        page = page.reduce(Playback::Aim(Moment::at(time)));
-        assert!(page.notice.as_ref().unwrap().text.ends_with("Your action follows."), "{time:?}");
+        press(&mut store, Playback::Aim(Moment::at(time)));
+        assert!(store.progress().unwrap().text.contains("your action"), "{time:?}");
     }
-    while page.is_loading() {
-        page = page.reduce(Clock::LoadOn);
-    }
-    let lines = page.document.tree.script(page.document.place).lines;
+    store.send(Message::Finish);
+    let document = &store.session().document;
+    let lines = document.tree.script(document.place).lines;
     assert!(matches!(lines[..], [Line { trigger: Trigger::At(at), .. }] if at.time >= LATE));
 }
 
@@ -69,7 +59,7 @@ fn a_waiting_command_outlasts_a_drag_on_the_time_bar() {
 #[ignore = "slow"]
 fn an_hour_of_traffic_and_its_chart_are_simulated_in_slices() {
     let hour = "workload rate=1000 keys=1000 skew=0 length=3600s";
-    let page = Session::default().reduce(crate::integration::driver::command(hour));
+    let page = Session::default().reduce(command(hour));
     assert!(page.is_loading());
     let simulated = page.document.run.get().known_until();
     let report = Report::of(&page, None).expect("a workload");

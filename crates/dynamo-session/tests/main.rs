@@ -2,7 +2,6 @@
 
 mod actions;
 mod answers;
-mod backlog;
 mod chapters;
 mod clicks;
 mod compared_traffic;
@@ -16,6 +15,7 @@ mod figure;
 mod figures;
 mod grades;
 mod habits;
+mod haste;
 mod host;
 mod index;
 mod insights;
@@ -46,6 +46,7 @@ mod rewording;
 mod screen;
 mod sentences;
 mod session;
+mod slices;
 mod status;
 mod steps;
 mod stops;

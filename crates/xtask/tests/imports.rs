@@ -21,7 +21,7 @@ const LAYERS: [&[&str]; 6] = [
 ];
 
 /// The modules of the session. Each imports only those before it.
-const SUBJECTS: [&str; 15] = [
+const SUBJECTS: [&str; 16] = [
     "words",
     "trace",
     "commands",
@@ -37,6 +37,7 @@ const SUBJECTS: [&str; 15] = [
     "host",
     "files",
     "address",
+    "store",
 ];
 
 #[test]

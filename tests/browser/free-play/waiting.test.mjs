@@ -1,8 +1,9 @@
-// A long action shows its progress while it waits, and can be stopped.
+// A long action shows its progress while it waits, refuses other commands, and can be stopped.
 import assert from "node:assert/strict";
+import { eventually, expect } from "../helpers/expect.mjs";
 import { journey } from "../helpers/journey.mjs";
-import { answer, button, card, go, moment, notice, seek, text, tool } from "../helpers/page.mjs";
-import { holdSlices, releaseSlices } from "../helpers/waiting.mjs";
+import { answer, button, card, go, moment, notice, seek, settled, text, tool } from "../helpers/page.mjs";
+import { holdSlices, openLargeRun, releaseSlices } from "../helpers/waiting.mjs";
 import { openLatest } from "../helpers/work.mjs";
 
 // Each get asks a replica that no put reaches.
@@ -17,18 +18,30 @@ async function openStaleReads(page) {
   await seek(page, 40_100_000);
 }
 
-journey("Stop drops a waiting action and those behind it, and the action can be given again", async ({ page }) => {
+const FREE = { hash: "#free" };
+const progress = (page) => notice(page).getByRole("progressbar");
+const count = (script, pattern) => script.match(new RegExp(pattern, "g"))?.length ?? 0;
+
+/** Opens a large run, and holds the slices of the next command. */
+async function holdLargeRun(page) {
+  await openLargeRun(page);
+  await settled(page);
+  await holdSlices(page);
+}
+
+/** Clicks on a control that is disabled, as an impatient user does. */
+const clickAnyway = (control) => control.click({ force: true });
+
+journey("Stop ends the replays of Why?, which disable no control, and Why? can be asked again", async ({ page }) => {
   await openStaleReads(page);
-  const before = await text(page);
   const why = answer(page).getByRole("button", { name: /^Why\?/ });
   await holdSlices(page);
   await why.click();
-  await notice(page).getByRole("progressbar").waitFor();
-  await button(page, "Put").click();
+  await progress(page).waitFor();
+  await expect(button(page, "Play")).toBeEnabled();
   await notice(page).getByRole("button", { name: "Stop" }).press("Enter");
   await notice(page).waitFor({ state: "detached" });
   await releaseSlices(page);
-  assert.equal(await text(page), before);
   assert.equal(await card(page).count(), 0);
 
   await why.click();
@@ -36,15 +49,90 @@ journey("Stop drops a waiting action and those behind it, and the action can be 
   await notice(page).waitFor({ state: "detached" });
 });
 
-journey("a reload keeps a command that still waits", async ({ page }) => {
-  await openStaleReads(page);
-  await holdSlices(page);
-  await answer(page).getByRole("button", { name: /^Why\?/ }).click();
-  await notice(page).getByRole("progressbar").waitFor();
-  await button(page, "Crash a replica").click();
-  await page.reload();
-  await page.waitForFunction(() => globalThis.dynamo?.text);
-  assert.match(await text(page), /crash n\d/);
+journey("while a command waits, its control is marked and keeps the focus, and the others do nothing", FREE, async ({ page }) => {
+  await holdLargeRun(page);
+  const partition = button(page, "Partition");
+  await partition.press("Enter");
+  await expect(notice(page)).toContainText("Others are disabled");
+  await expect(partition).toHaveAttribute("aria-busy", "true");
+  await expect(partition).toBeFocused();
+  await page.locator("#put-value").fill("jam");
+  for (const name of ["Partition", "Put", "Get", "Crash a replica", "Undo"]) {
+    await expect(button(page, name)).toBeDisabled();
+    await clickAnyway(button(page, name));
+  }
+  await releaseSlices(page);
+  await expect(button(page, "Heal")).toBeEnabled();
+  await expect(page.locator("#put-value")).toHaveValue("jam");
+  const script = await text(page);
+  assert.deepEqual([count(script, " cut "), count(script, "crash|jam")], [1, 0], script);
+});
+
+journey("a list and a switch show the choice that waits, and Stop takes it back", FREE, async ({ page }) => {
+  await holdLargeRun(page);
+  const before = await text(page);
+  const stop = () => notice(page).getByRole("button", { name: "Stop" }).click();
+  const w = page.getByRole("combobox", { name: /^W\b/ });
+  await w.selectOption("3");
+  await expect(w).toBeDisabled();
+  await expect(w).toHaveValue("3");
+  await stop();
+  await expect(w).toHaveValue("2");
+
+  const sloppy = page.getByRole("switch", { name: "Sloppy quorum" });
+  await sloppy.click();
+  await expect(sloppy).toBeDisabled();
+  await clickAnyway(sloppy);
+  await expect(sloppy).not.toBeChecked();
+  await stop();
+  await expect(sloppy).toBeChecked();
+  assert.equal(await text(page), before);
+});
+
+journey("a Crash that waits hits a replica of the key that was on screen", FREE, async ({ page }) => {
+  const crashed = async (keyMeanwhile) => {
+    await page.locator("#put-key").fill("basket");
+    await holdSlices(page);
+    await button(page, "Crash a replica").click();
+    await progress(page).waitFor();
+    await page.locator("#put-key").fill(keyMeanwhile);
+    const [line] = (await text(page)).match(/crash n\d/);
+    await expect(page.locator("#put-key")).toHaveValue(keyMeanwhile);
+    await releaseSlices(page);
+    await button(page, "Undo").click();
+    assert.doesNotMatch(await text(page), /crash/);
+    return line;
+  };
+  await openLargeRun(page);
+  assert.equal(await crashed("zebra"), await crashed("basket"));
+});
+
+for (const [way, leave] of Object.entries({
+  "a reload": (page) => page.reload(),
+  "another address": async (page) => {
+    await page.evaluate(() => { location.hash = "open=figure-2"; });
+    await notice(page).waitFor({ state: "detached" });
+    await page.goBack();
+  },
+})) {
+  journey(`${way} keeps a command that still waits`, FREE, async ({ page }) => {
+    await holdLargeRun(page);
+    await button(page, "Crash a replica").click();
+    await progress(page).waitFor();
+    await leave(page);
+    await page.waitForFunction(() => /workload[^]*crash n\d/.test(globalThis.dynamo?.text?.()));
+  });
+}
+
+journey("long work goes on where timers do not fire, as in a background tab", FREE, async ({ page }) => {
+  await openLargeRun(page);
+  await settled(page);
+  await releaseSlices(page);
+  await page.evaluate(() => {
+    globalThis.setInterval = globalThis.setTimeout = () => 0;
+    document.querySelector("[aria-label='Crash a replica']").click();
+  });
+  await eventually(async () => assert.match(await page.evaluate(() => Object.values(localStorage).join()), /crash n\d/));
 });
 
 journey("Back and Your work return to a long run in slices, and at its moment", { hash: "#free" }, async ({ page }) => {

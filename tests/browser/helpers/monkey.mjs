@@ -8,6 +8,7 @@ import { journey } from "./journey.mjs";
 import { ask, button, fits, go, menu, settled, text } from "./page.mjs";
 import { randomIntegers } from "./seeds.mjs";
 import { begun } from "./support.mjs";
+import { openLargeRun, useRealSlices } from "./waiting.mjs";
 
 const DEVICES = {
   laptop: { screen: LAPTOP, sizes: [[1366, 700], [1280, 585], [900, 700], [320, 256]] },
@@ -18,6 +19,8 @@ const STARTS = ["free", "chapter=handoff", "lesson=a-write-while-a-node-is-dead&
 // Everything that opens or closes something, and nothing that changes a run.
 const MENUS = ".nav-item, .tool-list button, .tool-head button, [role=tab], a.topic-link:not(.article-link), summary, .menu, .why, .is-close, .dialog-head button, .present-exit";
 const BUTTONS = "button:enabled, summary, [role=button], [type=checkbox], [type=radio], [type=range]";
+// The controls that give commands, and those that change the view while one waits.
+const COMMANDS = "[data-region] :is(.button, .switch):enabled, .history button:enabled";
 const FIELDS = ":is(textarea, input:not([type]), [type=search]):enabled:not([readonly])";
 const KEYS = ["Tab", "Tab", "Shift+Tab", "Enter", "Space", "Escape", "ArrowRight", "Shift+ArrowLeft", "Shift+ArrowRight",
   "PageDown", "Home", "Control+z", "k", "x", "c", "[", "?"];
@@ -192,8 +195,23 @@ async function tryEverything(monkey, length, problems) {
   assert.equal(await text(page), script);
 }
 
-/** Declares a walk of so many moves on each device. */
-export function walks(name, seed, length) {
+// On a large run, presses come while a command waits. In the end, none waits and no control is left disabled.
+async function hurry(monkey, length, problems) {
+  const { page } = monkey;
+  await openLargeRun(page);
+  await useRealSlices(page);
+  const press = () => monkey.press(COMMANDS);
+  const moves = [press, press, press, press, () => monkey.type(), () => monkey.choose(), () => monkey.travel("back"), () => monkey.reload()];
+  for (let step = 0; step < length; step += 1) await monkey.any(moves)();
+  await page.locator(":root:not([data-locked])").waitFor();
+  const script = await text(page);
+  await settled(page);
+  assert.equal(await page.locator("button[aria-busy=true]").count(), 0);
+  assert.deepEqual(problems, [], script);
+}
+
+/** Declares a walk on each device. `walk` gets the monkey, the problems of the page and the device's index. */
+function declare(name, seed, walk) {
   for (const [index, [device, { screen, sizes }]] of Object.entries(DEVICES).entries()) {
     journey(`${name} on a ${device} finds no fault`, { hash: "#free", reducedMotion: "reduce", ...screen }, async ({ page, problems }) => {
       // A chooser or another tab would take the keyboard, and the article has no playground to return to.
@@ -203,13 +221,25 @@ export function walks(name, seed, length) {
       await page.evaluate(stayHere);
       const monkey = new Monkey(page, await handOn(page), randomIntegers(seed, name, device), sizes);
       try {
-        await lookAround(monkey, length / 3);
-        const start = STARTS[(seed + index) % STARTS.length];
-        if (start !== "free") await go(page, start);
-        await tryEverything(monkey, length * 2 / 3, problems);
+        await walk(monkey, problems, index);
       } catch (cause) {
         throw new Error(`${cause.stack}\nAfter: ${monkey.path.join(" > ")}`, { cause });
       }
     });
   }
+}
+
+/** Declares a walk of so many moves on each device. */
+export function walks(name, seed, length) {
+  declare(name, seed, async (monkey, problems, index) => {
+    await lookAround(monkey, length / 3);
+    const start = STARTS[(seed + index) % STARTS.length];
+    if (start !== "free") await go(monkey.page, start);
+    await tryEverything(monkey, length * 2 / 3, problems);
+  });
+}
+
+/** Declares so many hasty moves on a large run, whose work is done in slices as it is for users. */
+export function hastyWalks(name, seed, length) {
+  declare(name, seed, (monkey, problems) => hurry(monkey, length, problems));
 }

@@ -1,30 +1,34 @@
 //! The address of the page: which run or lesson it opens, and in which form.
 
-use dynamo_lessons::Tab;
-use dynamo_session::address::options::{with_options, with_options_and_layers};
-use dynamo_session::address::{self, fragment, lesson};
+use dynamo_session::address::location::{Location, Placement};
+use dynamo_session::address::{fragment, lesson};
 use dynamo_session::course::progress::Next;
-use dynamo_session::document::route::{Route, part};
 use dynamo_session::host::figure;
-use dynamo_session::session::{Action, Clock, Hosting, Jump, Select, Session, Touring};
-use dynamo_session::storage::workspace::Workspace;
+use dynamo_session::session::{Action, Clock, Hosting, Jump, Session, Touring};
+use dynamo_session::store::Store;
 use dynamo_session::tour::chapter::{free_play, tour_cluster};
 use dynamo_session::trace::shared::without_waiting;
 use dynamo_sim::Setup;
 
 use crate::adapters::{embedded_run, library, reload};
-use crate::platform::controls::ControlSet;
+use crate::platform::controls::Controls;
 use crate::platform::location::{Form, base, hash, packaged_lesson, parameter, repaired};
+use crate::platform::query::Query;
 use crate::platform::{progress, random};
 use crate::state::surface::Surface;
 
-/// The action for a hash, or for what is packaged with the page. `None` stands for free play.
-pub(crate) fn asked(hash: &str) -> Option<Action> {
-    match hash.is_empty().then(packaged_lesson).flatten() {
-        Some(set) if set.starts_with("#practice=") => address::asked(&set, random::seed),
-        Some(text) => address::opening(Route::Markdown(text.into(), 0), random::seed),
-        None => address::asked(hash, random::seed),
-    }
+/// The address as it is now.
+pub(crate) fn location() -> Location {
+    let Query { form, controls, .. } = Query::current();
+    let has_only_merkle = matches!(controls, Some(Controls::Chosen(set)) if set.is_only_merkle());
+    let placement = match form {
+        Form::Page => Placement::Page,
+        Form::Embed => Placement::Embed { has_only_merkle },
+        Form::Paper => Placement::Paper,
+    };
+    let fragment = repaired();
+    let packaged = fragment.hash.is_empty().then(packaged_lesson).flatten();
+    Location { fragment, placement, packaged, new_seed: random::seed }
 }
 
 /// The chapter or lesson to go on with. A first visit opens the tour.
@@ -36,8 +40,8 @@ fn home() -> Option<Action> {
     })
 }
 
-/// The session that the page begins with, and the workspace that stores it.
-pub(crate) fn session() -> (Session, Workspace) {
+/// The store with the session that the page begins with.
+pub(crate) fn store() -> Store {
     let mut workspace = library::workspace();
     let session = match Form::of_the_address() {
         // A printout or an embed needs its moment at once, for its picture or for its host.
@@ -47,25 +51,11 @@ pub(crate) fn session() -> (Session, Workspace) {
         Form::Paper => with_address(begun(free_play())),
         Form::Embed => embedded_run::resumed(embedded(), &mut workspace),
     };
-    (workspace.commit(session), workspace)
+    Store::new(session, workspace)
 }
 
-/// Applies the options of the address to the session that it has opened.
-pub(crate) fn with_address(session: Session) -> Session {
-    let address = repaired();
-    address.report(match Form::of_the_address() {
-        Form::Page => with_options_and_layers(session, &address.hash),
-        Form::Embed => with_embed_options(session, &address.hash),
-        Form::Paper => with_options(session, &address.hash),
-    })
-}
-
-/// Applies the options of an embed's hash, and the mode that its controls imply.
-pub(crate) fn with_embed_options(session: Session, hash: &str) -> Session {
-    let session = with_options(session, hash);
-    let is_only_merkle = Surface::of(&session).chosen.is_some_and(ControlSet::is_only_merkle);
-    let names_look = part(hash, "mode").is_some() || part(hash, "view").is_some();
-    if is_only_merkle && !names_look { session.reduce(Select::View(Tab::Merkle)) } else { session }
+fn with_address(session: Session) -> Session {
+    location().with_options(session)
 }
 
 /// The session that an embed begins with.
@@ -84,7 +74,9 @@ pub(crate) fn embedded() -> Session {
 /// What the address asks for, or else an empty cluster.
 fn begun(cluster: Setup) -> Session {
     let empty = Session::new(cluster);
-    caught_up(asked(&hash()).or_else(home).map(|action| empty.begun_by(action)).unwrap_or(empty))
+    caught_up(
+        location().asked().or_else(home).map(|action| empty.begun_by(action)).unwrap_or(empty),
+    )
 }
 
 /// The tour at the step that the static page has reached; see `start.js`.

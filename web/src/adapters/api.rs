@@ -4,9 +4,9 @@
 use std::rc::Rc;
 use std::str::FromStr;
 
-use dynamo_session::host;
-use dynamo_session::session::{Branching, Clock, Jump, Navigate, Session};
+use dynamo_session::session::{Branching, Jump, Navigate, Session};
 use dynamo_session::shown::export;
+use dynamo_session::store::{HostCall, Reply};
 use dynamo_session::tour::examples;
 use dynamo_sim::history::{Place, Saved};
 use dynamo_sim::sliced::at_once;
@@ -70,10 +70,7 @@ impl Dynamo {
 
     /// The session after every action so far, at the moment that it was opened at.
     fn session(&self) -> Rc<Session> {
-        self.page.catch_up();
-        while self.page.session().is_awaiting_moment() {
-            self.page.dispatch(Clock::LoadOn);
-        }
+        self.page.send(HostCall::ReachBookmark);
         self.page.session()
     }
 }
@@ -85,9 +82,7 @@ impl Dynamo {
         let saved: Saved = parse(text)?;
         self.directed().dispatch_now(Navigate::Open(Box::new(saved)));
         // A program expects the whole run when this returns.
-        while self.session().is_loading() {
-            self.page.dispatch_now(Clock::LoadOn);
-        }
+        self.page.send(HostCall::LoadAll);
         Ok(())
     }
 
@@ -198,8 +193,11 @@ impl Dynamo {
 
     /// Applies a command at the current moment, written as in a script: `crash n3`.
     pub fn act(&self, line: &str) -> Result<(), JsValue> {
-        self.directed().replace(host::act_verbatim(&self.session(), line).map_err(error)?);
-        Ok(())
+        self.page.send(HostCall::ReachBookmark);
+        match self.directed().send(HostCall::ActVerbatim(line.into())) {
+            Reply::Rejected(reason) => Err(error(reason)),
+            _ => Ok(()),
+        }
     }
 
     /// Panics on purpose, to show the card that appears when the program stops.

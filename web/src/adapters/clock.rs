@@ -1,10 +1,10 @@
-//! Turns real time into actions: animation frames for playback, slices for long work.
+//! Turns real time into actions: the frames of playback.
 
 use std::cell::RefCell;
 use std::rc::Rc;
 
 use dynamo_session::document::player::STILL_FRAME;
-use dynamo_session::session::{Action, Clock};
+use dynamo_session::session::Clock;
 use gloo_render::{AnimationFrame, request_animation_frame};
 use gloo_timers::callback::Interval;
 use yew::prelude::*;
@@ -30,16 +30,6 @@ pub(crate) fn use_playback(playing: bool, dispatch: &Dispatch) {
         let frames = (*playing && !*is_still)
             .then(|| Frames::new(move |millis| dispatch.dispatch(Clock::Tick(millis))));
         move || drop((still, frames))
-    });
-}
-
-/// Repeats an action while it is due, once in each turn of the browser's event loop.
-#[hook]
-pub(crate) fn use_repeated(is_due: bool, action: Action, dispatch: &Dispatch) {
-    let dispatch = dispatch.clone();
-    use_effect_with(is_due, move |is_due| {
-        let slices = is_due.then(|| Interval::new(0, move || dispatch.dispatch(action.clone())));
-        move || drop(slices)
     });
 }
 

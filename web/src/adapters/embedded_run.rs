@@ -3,6 +3,7 @@
 use dynamo_session::session::Session;
 use dynamo_session::storage::embedded::EmbeddedRun;
 use dynamo_session::storage::workspace::Workspace;
+use dynamo_session::store::Remark;
 use gloo_utils::window;
 use wasm_bindgen::JsValue;
 use yew::prelude::*;
@@ -39,9 +40,7 @@ pub(crate) fn resumed(given: Session, workspace: &mut Workspace) -> Session {
 /// Keeps no commands from now on. A page that directs its embed will do so again after a reload,
 /// and expects the run that its address opens.
 pub(crate) fn yield_to_host(dispatch: &Dispatch) {
-    if let Some(run) = dispatch.workspace().embedded.take() {
-        run.forget();
-    }
+    dispatch.send(Remark::Directed);
 }
 
 /// Yields to a page that sends a command, or gives the iframe another hash.

@@ -3,11 +3,11 @@
 
 use std::fmt::Display;
 
-use dynamo_session::files::{MOST_BYTES, opened};
+use dynamo_session::files::MOST_BYTES;
 use dynamo_session::session::{Action, Session};
 use dynamo_session::storage::library::Entry;
 use dynamo_session::storage::workspace::file;
-use dynamo_session::trace::shared::without_waiting;
+use dynamo_session::store::WorkChange;
 use gloo_timers::callback::Timeout;
 use wasm_bindgen::prelude::*;
 use web_sys::{Blob, DragEvent, Event, File, FileReader, HtmlAnchorElement, HtmlInputElement, Url};
@@ -182,28 +182,15 @@ fn read_then_open(file: File, dispatch: Dispatch) -> Result<(), JsValue> {
     // This event also follows an error, after which there is no result.
     let listener = Closure::once_into_js(move || {
         let text = finished.result().ok().and_then(|result| result.as_string());
-        open(&file, text.as_deref(), &dispatch);
+        open(&file, text, &dispatch);
     });
     reader.set_onloadend(Some(listener.unchecked_ref()));
     Ok(())
 }
 
-/// Opens the text of a file, if it could be read, or says why not.
-fn open(file: &File, text: Option<&str>, dispatch: &Dispatch) {
-    dispatch.change(&|workspace, session| {
-        let next = match text {
-            Some(text) => {
-                without_waiting(|| opened(workspace, session, text, file.size() as usize))
-            }
-            None => Err("the browser could not read it".into()),
-        };
-        next.unwrap_or_else(|why| {
-            session.reduce(Action::Fail(format!(
-                "{} cannot be opened: {why}. The current run is unchanged.",
-                file.name()
-            )))
-        })
-    });
+/// Opens the text of a file, if it could be read.
+fn open(file: &File, text: Option<String>, dispatch: &Dispatch) {
+    dispatch.send(WorkChange::OpenFile { name: file.name(), text, size: file.size() as usize });
 }
 
 /// Opens files that are dropped onto the page. Returns whether a file is held over it.

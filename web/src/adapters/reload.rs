@@ -12,6 +12,8 @@ use dynamo_session::address::options::Screen;
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Action, Author, Merge, Select, Session};
 use dynamo_session::storage::workspace::{Arrival, Workspace};
+use dynamo_session::store::WorkChange;
+use dynamo_session::store::dialogs::DialogChange;
 use dynamo_session::trace::asked::request_named;
 use gloo_timers::callback::Timeout;
 use wasm_bindgen::JsCast;
@@ -169,7 +171,7 @@ pub(crate) fn use_reload(session: &Rc<Session>, dispatch: &Dispatch) {
     // The fields of a tool or of the merge form exist once it is open, which renews the selection.
     let waiting = use_mut_ref(|| {
         let conflict = storage::read_here(CONFLICT).filter(|_| is_resumed());
-        dispatch.dialogs().conflict_draft = conflict.unwrap_or_default();
+        dispatch.send(DialogChange::ConflictDraft(conflict.unwrap_or_default()));
         let typed = storage::read_here(TYPED).filter(|_| is_resumed()).unwrap_or_default();
         typed.lines().map(String::from).collect::<Vec<_>>()
     });
@@ -187,10 +189,8 @@ pub(crate) fn use_reload(session: &Rc<Session>, dispatch: &Dispatch) {
         if HAS_STOPPED.get() {
             return;
         }
-        // A command that still waits is the user's work too.
-        dispatch.catch_up();
+        dispatch.send(WorkChange::PageHidden(location::hash()));
         let session = dispatch.session();
-        dispatch.workspace().close(&session, &location::hash());
         storage::keep_here(MODE, &format!("{}{}", session.mode().name(), Screen::of(&session)));
         storage::keep_here(STEPS, "");
         storage::keep_here(ADDING, &session.adding_after().is_some().to_string());

@@ -2,6 +2,7 @@
 //! full storage.
 
 use dynamo_session::session::Session;
+use dynamo_session::store::WorkChange;
 use gloo_render::request_animation_frame;
 use gloo_timers::callback::Timeout;
 use js_sys::{Array, Function, Promise, Reflect};
@@ -36,7 +37,7 @@ pub(crate) fn use_freed_room(dispatch: &Dispatch) {
     use_window_event("storage", move |_| {
         let has_unsaved = dispatch.workspace().has_unsaved();
         if has_unsaved {
-            dispatch.change(&|workspace, session| workspace.store_unsaved(session));
+            dispatch.send(WorkChange::FollowOtherTab);
         }
     });
 }

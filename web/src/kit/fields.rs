@@ -6,6 +6,7 @@ use web_sys::{
 };
 use yew::prelude::*;
 
+use super::lock::{ControlLock, for_command, use_lock};
 use super::tag;
 
 /// A handler for submitted forms. It keeps the browser from sending the form.
@@ -145,9 +146,13 @@ pub(crate) fn Choice(props: &ChoiceProps) -> Html {
 }
 
 /// Keeps a `<select>` at a value. Once the user has chosen, browsers ignore `selected` attributes.
+/// While the command of a choice waits, the list shows that choice.
 #[hook]
 pub(crate) fn use_select(now: String, chosen: Callback<String>) -> (NodeRef, Callback<Event>) {
     let node = use_node_ref();
+    let ControlLock { owns_command, claim, .. } = use_lock();
+    let last_choice = use_mut_ref(String::new);
+    let now = if owns_command { last_choice.borrow().clone() } else { now };
     let show = {
         let node = node.clone();
         move || {
@@ -159,7 +164,11 @@ pub(crate) fn use_select(now: String, chosen: Callback<String>) -> (NodeRef, Cal
     use_effect(show.clone());
     let onchange = on_choose(move |value| {
         show();
-        chosen.emit(value);
+        chosen.emit(value.clone());
+        if let Some(claim) = &claim {
+            last_choice.replace(value);
+            claim.emit(());
+        }
     });
     (node, onchange)
 }
@@ -184,6 +193,9 @@ pub(crate) struct NumberChoiceProps {
     /// closed list, every arrow key is a choice.
     #[prop_or_default]
     pub is_costly: bool,
+    /// Whether a choice only fills in a form, and gives no command.
+    #[prop_or_default]
+    pub is_in_form: bool,
     /// Why no other number can be chosen now.
     #[prop_or_default]
     pub obstacle: Option<String>,
@@ -232,12 +244,15 @@ pub(crate) fn NumberChoice(props: &NumberChoiceProps) -> Html {
         })
     });
     let numbers = (*least.min(now)..=*most.max(now)).map(|it| it.to_string());
+    let list = html! {
+        <select ref={node} class="input" aria-label={about} aria-disabled={obstacle.as_ref().map(|_| "true")} {onchange} {onkeydown} {onblur}>
+            { for numbers.map(|it| html! { <option key={it.clone()} selected={it == shown}>{ &it }</option> }) }
+        </select>
+    };
     html! {
         <label class="labelled" title={obstacle.clone().unwrap_or_else(|| about.to_string())}>
             { label }
-            <select ref={node} class="input" aria-label={about} aria-disabled={obstacle.as_ref().map(|_| "true")} {onchange} {onkeydown} {onblur}>
-                { for numbers.map(|it| html! { <option key={it.clone()} selected={it == shown}>{ &it }</option> }) }
-            </select>
+            { if props.is_in_form { list } else { for_command(list) } }
             if pending.is_some() { <span class="pending" role="status">{ "Press Enter to apply" }</span> }
         </label>
     }

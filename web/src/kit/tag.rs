@@ -3,6 +3,8 @@
 use yew::html::IntoEventCallback;
 use yew::prelude::*;
 
+use super::lock::for_command;
+
 /// A button that submits no form.
 pub(crate) fn button(
     class: &'static str,
@@ -10,6 +12,15 @@ pub(crate) fn button(
     onclick: impl IntoEventCallback<MouseEvent>,
 ) -> Html {
     html! { <button type="button" {class} {onclick}>{ name.into() }</button> }
+}
+
+/// A button that gives a command, and so is disabled while another one waits.
+pub(crate) fn command_button(
+    class: &'static str,
+    name: impl Into<Html>,
+    onclick: impl IntoEventCallback<MouseEvent>,
+) -> Html {
+    for_command(button(class, name, onclick))
 }
 
 /// A paragraph of secondary text.

@@ -6,6 +6,7 @@ use std::rc::Rc;
 use dynamo_session::course::study::{Reader, Study};
 use dynamo_session::session::{Action, Session};
 use dynamo_session::storage::homework::{HomeworkAttempt, ResumeQuestion};
+use dynamo_session::store::{HomeworkChange, WorkChange};
 use dynamo_sim::english;
 use yew::prelude::*;
 
@@ -34,7 +35,7 @@ pub(crate) fn use_question(session: &Session, dispatch: &Dispatch) -> Option<Rc<
     let is_asking = question.is_some();
     use_window_event("storage", move |_| {
         if is_asking {
-            dispatch.replace(Session::clone(&dispatch.session()));
+            dispatch.send(WorkChange::FollowOtherTab);
         }
     });
     question
@@ -134,10 +135,7 @@ fn delete(dispatch: &Dispatch, attempt: &HomeworkAttempt) -> Callback<MouseEvent
     Callback::from(move |_| {
         // The card is about to go, and would take the focus with it.
         focus_first(".earlier-work h1");
-        dispatch.change(&|workspace, session| {
-            let next = workspace.homework.delete_attempt(session, &attempt);
-            workspace.store_unsaved(&next)
-        });
+        dispatch.send(HomeworkChange::Delete(attempt.clone()));
     })
 }
 
@@ -145,9 +143,9 @@ fn delete(dispatch: &Dispatch, attempt: &HomeworkAttempt) -> Callback<MouseEvent
 fn answer(dispatch: &Dispatch, attempt: Option<HomeworkAttempt>) -> Callback<MouseEvent> {
     let dispatch = dispatch.clone();
     Callback::from(move |_| {
-        dispatch.change(&|workspace, session| match &attempt {
-            Some(attempt) => workspace.homework.continue_attempt(session, attempt),
-            None => workspace.homework.start_as_another_student(session),
+        dispatch.send(match &attempt {
+            Some(attempt) => HomeworkChange::Continue(attempt.clone()),
+            None => HomeworkChange::StartAsAnotherStudent,
         });
     })
 }

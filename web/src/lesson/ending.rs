@@ -17,9 +17,9 @@ use super::score::{self, Credit};
 use super::text::Text;
 use crate::kit::tag;
 use crate::platform::progress;
-use crate::state::dialogs::Open;
 use crate::state::store::Dispatch;
 use crate::state::surface::Surface;
+use dynamo_session::store::dialogs::Open;
 
 /// The text and its buttons. Without `credit`, nothing mentions points.
 pub(crate) fn ending(

@@ -11,7 +11,9 @@ use dynamo_session::address::practice_link::seed_of;
 use dynamo_session::course::results::Results;
 use dynamo_session::course::study::{Reader, Study};
 use dynamo_session::course::task::{GradedKind, GradedTask};
+use dynamo_session::session::Stored;
 use dynamo_session::session::{Action, Navigate, Session};
+use dynamo_session::store::{HomeworkChange, Message};
 use gloo_timers::callback::Interval;
 use gloo_utils::document;
 use js_sys::{Array, JSON};
@@ -85,14 +87,11 @@ impl Grade {
             self.reported = 0.0;
         }
         // Loading merges, so what the device has supplied has to go first.
-        dispatch.change(&|workspace, session| workspace.homework.defer_to_host(session));
+        dispatch.send(HomeworkChange::DeferToHost);
         self.load(message, dispatch);
         // The student comes last, because `load` turns the page, which would drop their resumed moves.
         let student = self.student.clone().unwrap_or_default();
-        dispatch.change(&|workspace, session| {
-            workspace.homework.name_student(&student);
-            session.clone()
-        });
+        dispatch.send(HomeworkChange::NameStudent(student));
     }
 
     /// Whether to go on asking for the stored state. A host that has failed may still record scores.
@@ -148,8 +147,9 @@ impl Grade {
             if let Some(next) = stored.clone().unwrap_or_default().problems(&practice, seed) {
                 let mut next = Study::of_practice(next);
                 if let Some(Study { step, .. }) = open {
-                    dispatch
-                        .replace(session.begun_by(Navigate::Study(Box::new(next.clone()), *step)));
+                    let open = Navigate::Study(Box::new(next.clone()), *step);
+                    dispatch.dispatch_together(vec![open.into(), Stored::ForgetUndo.into()]);
+                    dispatch.send(Message::Finish);
                 }
                 next.step = assigned.step;
                 *assigned = next;

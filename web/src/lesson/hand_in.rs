@@ -2,6 +2,7 @@
 
 use dynamo_session::course::study::Study;
 use dynamo_session::session::Action;
+use dynamo_session::store::Remark;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
@@ -54,7 +55,7 @@ pub(crate) fn HandInDialog(HandInProps { study, on_close }: &HandInProps) -> Htm
         let name = name.setter();
         let outcome = outcome.setter();
         move |typed| {
-            dispatch.workspace().homework.keep_name(&typed);
+            dispatch.send(Remark::Name(typed.clone()));
             name.set(typed);
             outcome.set(Outcome::Nothing);
         }
@@ -107,7 +108,7 @@ fn noting_name(
     let dispatch = dispatch.clone();
     let name = name.to_string();
     Callback::from(move |event| {
-        dispatch.workspace().homework.hand_in(&name);
+        dispatch.send(Remark::HandedIn(name.clone()));
         handler.emit(event);
     })
 }

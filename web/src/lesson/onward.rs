@@ -8,6 +8,7 @@ use dynamo_session::course::drill::UnfinishedSet;
 use dynamo_session::course::progress::Next;
 use dynamo_session::course::study::Study;
 use dynamo_session::session::{Action, Navigate, Touring};
+use dynamo_session::store::HomeworkChange;
 use yew::prelude::*;
 
 use crate::platform::{progress, random};
@@ -64,7 +65,7 @@ pub(crate) fn continue_practice(dispatch: &Dispatch, unfinished: &UnfinishedSet)
 
 /// Opens new problems of a set, as the reader's own practice.
 pub(crate) fn open_new_problems(dispatch: &Dispatch, set: PracticeSet) {
-    dispatch.change(&|workspace, session| workspace.homework.practise(session, new_problems(set)));
+    dispatch.send(HomeworkChange::Practise(new_problems(set)));
 }
 
 /// The same as a click handler.
@@ -76,13 +77,9 @@ pub(crate) fn practise(dispatch: &Dispatch, set: PracticeSet) -> Callback<MouseE
 /// Opens new problems of the open set.
 pub(crate) fn practise_again(dispatch: &Dispatch, set: PracticeSet) -> Callback<MouseEvent> {
     let dispatch = dispatch.clone();
-    Callback::from(move |_| {
-        dispatch.change(&|workspace, session| {
-            workspace.homework.practise_again(session, new_problems(set))
-        });
-    })
+    Callback::from(move |_| _ = dispatch.send(HomeworkChange::PractiseAgain(new_problems(set))))
 }
 
-fn new_problems(set: PracticeSet) -> Study {
-    practice_link::fresh(set, random::seed(), 0)
+fn new_problems(set: PracticeSet) -> Box<Study> {
+    Box::new(practice_link::fresh(set, random::seed(), 0))
 }

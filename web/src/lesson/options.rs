@@ -3,6 +3,7 @@
 use dynamo_lessons::Answer;
 use dynamo_session::course::task::{letters, right_options, selected};
 use dynamo_session::storage::homework::Note;
+use dynamo_session::store::Remark;
 use yew::prelude::*;
 
 use super::text::{Text, button_text, inlines};
@@ -40,7 +41,7 @@ fn use_ticks(task: usize, count: usize) -> (Vec<usize>, Callback<Vec<usize>>) {
         use_state_eq(|| selected(&dispatch.workspace().homework.note(Note::Ticks, task), count));
     let setter = ticked.setter();
     let on_change = Callback::from(move |options: Vec<usize>| {
-        dispatch.workspace().homework.keep_note(Note::Ticks, task, &letters(&options));
+        dispatch.send(Remark::Entered(Note::Ticks, task, letters(&options)));
         setter.set(options);
     });
     (Vec::clone(&ticked), on_change)

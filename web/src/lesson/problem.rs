@@ -70,7 +70,7 @@ pub(crate) fn ProblemForm(props: &ProblemFormProps) -> Html {
             let Some(answer) = complete_answer(&parts, &draft.borrow()) else {
                 return incomplete_submits.set(*incomplete_submits + 1);
             };
-            draft.borrow().forget(&mut dispatch.workspace().homework);
+            draft.borrow().forget(&dispatch);
             dispatch.dispatch(Action::Read(Reader::Answers(task, answer)));
         }
     });
@@ -80,7 +80,7 @@ pub(crate) fn ProblemForm(props: &ProblemFormProps) -> Html {
         let render = render.clone();
         let dispatch = dispatch.clone();
         let set = Callback::from(move |response| {
-            draft.borrow_mut().set(&mut dispatch.workspace().homework, index, response);
+            draft.borrow_mut().set(&dispatch, index, response);
             render.force_update();
         });
         field(part, index, &responses[index], *incomplete_submits > 0, set)

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Select, Session, Touring};
 use dynamo_session::shown::Shown;
-use dynamo_session::storage::workspace::Workspace;
+use dynamo_session::store::WorkChange;
 use yew::prelude::*;
 
 use super::gallery::reset_progress_dialog;
@@ -22,19 +22,17 @@ use crate::panels::share::{Share, SharePractice};
 use crate::parts::FullValue;
 use crate::parts::withheld::{self, is_withheld};
 use crate::platform::progress;
-use crate::state::dialogs::Open;
 use crate::state::store::Dispatch;
 use crate::timeline::transport::present;
 use crate::views::figure;
+use dynamo_session::store::dialogs::Open;
 
 /// Opens a dialog. A lesson that the list of steps can show opens there instead.
 pub(crate) fn show(what: Open, dispatch: &Dispatch) {
-    let session = dispatch.session();
-    let text = session.document.study().and_then(|it| it.text.as_deref());
-    let may_list = what == Open::Lesson && !is_withheld(&session);
-    match text.filter(|_| may_list).and_then(|text| session.with_list(text)) {
-        Some(with_list) => dispatch.replace(with_list),
-        None => dispatch.open_dialog(what),
+    if what == Open::Lesson && !is_withheld(&dispatch.session()) {
+        dispatch.send(WorkChange::EditLesson);
+    } else {
+        dispatch.open_dialog(what);
     }
 }
 
@@ -43,7 +41,7 @@ fn open_editor(dispatch: &Dispatch) {
     dispatch.close_dialog();
     // The copy of a slide lacks the questions and the later steps of what was presented.
     if dispatch.session().is_slide_copy() {
-        dispatch.change(&Workspace::open_presented);
+        dispatch.send(WorkChange::OpenPresented);
     }
     if dispatch.session().document.study().is_some() {
         return show(Open::Lesson, dispatch);
@@ -89,7 +87,8 @@ pub(crate) fn dialog(
         Open::NewCluster => html! { <NewClusterDialog {on_close} /> },
         Open::ResetProgress => reset_progress_dialog(dispatch, on_close),
         Open::FullValue(text) => html! { <FullValue {text} {on_close} /> },
-        Open::OtherNodes(list) => {
+        Open::OtherNodes => {
+            let list = dispatch.other_nodes();
             html! { <Dialog id="other-nodes" title="Other nodes" {on_close}>{ list }</Dialog> }
         }
     }
@@ -119,7 +118,7 @@ fn share(
     };
     let on_share_document = {
         let dispatch = dispatch.clone();
-        Callback::from(move |_| dispatch.change(&Workspace::open_presented))
+        Callback::from(move |_| _ = dispatch.send(WorkChange::OpenPresented))
     };
     // The document gets a new dialog, without the texts and warnings of its copy.
     let key = if session.is_slide_copy() { "copy" } else { "document" };

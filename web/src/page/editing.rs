@@ -4,6 +4,7 @@
 //! whole text. Behind a waiting action, that could hit another step or undo what was typed. So the
 //! waiting actions are applied and rendered before an editor gets any input.
 
+use dynamo_session::store::Message;
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
 use gloo_utils::window;
 use web_sys::{Element, Event};
@@ -37,7 +38,7 @@ pub(super) fn use_current_editors(dispatch: &Dispatch) {
 }
 
 fn catch_up_before(event: &Event, dispatch: &Dispatch) {
-    dispatch.catch_up();
+    dispatch.send(Message::Finish);
     flush();
     // A field that has moved with its step is a new element. It gets the keys that follow.
     let replaced = event.target_dyn_into::<Element>().filter(|target| !target.is_connected());

@@ -40,10 +40,10 @@ use crate::panels::bar::use_width;
 use crate::platform::controls::Control;
 use crate::platform::theme::{Theme, use_theme};
 use crate::stage::replay;
-use crate::state::dialogs::Open;
 use crate::state::store::{Dispatch, use_dispatch};
 use crate::state::surface::{Surface, use_surface};
 use crate::timeline::bar::TimeBar;
+use dynamo_session::store::dialogs::Open;
 
 /// What the frame shows.
 #[derive(Clone, PartialEq, Properties)]

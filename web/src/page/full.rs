@@ -22,11 +22,11 @@ use crate::adapters::files;
 use crate::kit::hooks::{WIDE, find, use_media, use_readable};
 use crate::platform::theme;
 use crate::stage::replay;
-use crate::state::dialogs::Open;
 use crate::state::store::use_dispatch;
 use crate::state::surface::use_surface;
 use crate::timeline::bar::TimeBar;
 use crate::timeline::health::HealthPanel;
+use dynamo_session::store::dialogs::Open;
 
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct PageProps {

@@ -6,11 +6,12 @@ use dynamo_session::session::{Action, Navigate, Select, Touring};
 use yew::prelude::*;
 
 use crate::kit::icons::Icon;
+use crate::kit::lock::for_command;
 use crate::kit::tag;
 use crate::panels::modes::Modes;
 use crate::platform::{progress, skip};
-use crate::state::dialogs::Open;
 use crate::state::store::use_dispatch;
+use dynamo_session::store::dialogs::Open;
 
 pub(crate) const FREE_PLAY: &str = "Free play";
 
@@ -78,10 +79,10 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
         }
     };
     let history = |name: &'static str, icon: Icon, keys: &str, action, is_possible: bool| {
-        html! {
+        for_command(html! {
             <button type="button" class="button is-quiet is-icon" title={format!("{name} ({keys})")} aria-label={name}
                 disabled={!is_possible} onclick={dispatch.callback::<MouseEvent>(action)}>{ icon.html() }</button>
-        }
+        })
     };
     let (name, rest) = "Dynamo Playground".split_once(' ').unwrap_or(("Dynamo Playground", ""));
     let tools = html! { <><span class="is-wide">{ "Tools" }</span><span class="is-narrow">{ "Menu" }</span></> };

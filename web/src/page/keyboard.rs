@@ -15,10 +15,10 @@ use crate::kit::hooks::{find, use_window_event};
 use crate::lesson::earlier_work;
 use crate::platform::location::Form;
 use crate::platform::{presentation, shortcuts};
-use crate::state::dialogs::Open;
 use crate::state::store::Dispatch;
 use crate::state::surface::Surface;
 use crate::timeline::transport::present;
+use dynamo_session::store::dialogs::Open;
 
 /// The controls that keep only Space.
 const KEEPS_SPACE: &str = "button:not([aria-disabled]), a, summary, label";

@@ -154,8 +154,8 @@ fn aside(session: &Session, surface: Surface, dispatch: &Dispatch) -> Html {
             && session.document.activity.staging().is_none();
         return html! {
             <p class="aside twin-exit">
-                if can_adopt { { tag::button("link", "Continue from the replay", adopt) } }
-                { tag::button("link", "Stop comparing", stop) }
+                if can_adopt { { tag::command_button("link", "Continue from the replay", adopt) } }
+                { tag::command_button("link", "Stop comparing", stop) }
             </p>
         };
     }
@@ -164,7 +164,7 @@ fn aside(session: &Session, surface: Surface, dispatch: &Dispatch) -> Html {
         && let Some(label) = session.race_offer()
     {
         let avoid = dispatch.callback::<MouseEvent>(Action::AvoidRace);
-        return html! { <p class="aside" data-say="text">{ tag::button("link", label, avoid) }</p> };
+        return html! { <p class="aside" data-say="text">{ tag::command_button("link", label, avoid) }</p> };
     }
     Html::default()
 }

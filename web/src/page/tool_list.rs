@@ -12,10 +12,10 @@ use crate::kit::hooks::{WIDE, use_media};
 use crate::kit::pane::pane;
 use crate::kit::tag;
 use crate::platform::theme::Theme;
-use crate::state::dialogs::Open;
 use crate::state::store::use_dispatch;
 use crate::state::surface::Surface;
 use crate::timeline::transport::present;
+use dynamo_session::store::dialogs::Open;
 
 /// The width from which `main.css` gives the header all of its entries.
 const FULL_HEADER: &str = "(width >= 62rem)";

@@ -20,12 +20,12 @@ use crate::panels::selected::selection_bar;
 use crate::panels::{compare, faults, findings, laboratory, log, risks, settings};
 use crate::parts::enlarge::{Size, size_button};
 use crate::platform::theme::Theme;
-use crate::state::dialogs::Open;
 use crate::state::store::use_dispatch;
 use crate::state::surface::Surface;
 use crate::timeline::branches::branches;
 use crate::timeline::list::StepList;
 use crate::timeline::tools::time_tools;
+use dynamo_session::store::dialogs::Open;
 
 /// The ID of the element that holds the open tool.
 const PANEL: &str = "tool-panel";

@@ -1,5 +1,6 @@
 //! A form for any command, made from the table of commands.
 
+use crate::kit::lock::for_command;
 use crate::state::store::use_dispatch;
 use dynamo_explain::phrases::command_help;
 use dynamo_scene::badges::Origin;
@@ -23,12 +24,12 @@ pub(crate) fn AnyCommand() -> Html {
         let (dispatch, typed, error) = (dispatch.clone(), typed.clone(), error.clone());
         let parse = move |session: &Session| {
             let line = format!("{} {}", spec.name, typed.trim());
-            session.document.run.get().script().setup.parse_command(&line)
+            session.document.run.get().script().setup.parse_commands(&line)
         };
         move || match parse(&dispatch.session()) {
-            Ok(command) => {
+            Ok(commands) => {
                 error.set(None);
-                dispatch.dispatch(Action::in_turn(command));
+                dispatch.dispatch_together(commands.into_iter().map(Action::in_turn).collect());
             }
             Err(wrong) => {
                 let found =
@@ -78,7 +79,7 @@ pub(crate) fn AnyCommand() -> Html {
                 <input id="any-command-rest" class="input" autocomplete="off" spellcheck="false" autocapitalize="none" autocorrect="off"
                     aria-describedby="any-command-rest-more" value={(*typed).clone()} {oninput} />
             }) }
-            <div class="actions"><button type="submit" class="button is-main">{ "Execute" }</button></div>
+            <div class="actions">{ for_command(html! { <button type="submit" class="button is-main">{ "Execute" }</button> }) }</div>
         </form>
     }
 }

@@ -8,6 +8,7 @@ use dynamo_session::session::{Action, Session, UserInput};
 use dynamo_session::shown::Shown;
 use dynamo_session::shown::exercise::{self, Control, Entries};
 use dynamo_session::storage::homework::Note;
+use dynamo_session::store::Remark;
 use dynamo_sim::history::Place;
 use itertools::Itertools;
 use yew::prelude::*;
@@ -15,6 +16,7 @@ use yew::prelude::*;
 use super::answer::Answer;
 use super::merge;
 use crate::kit::fields::{on_enter, on_type, switch, use_select};
+use crate::kit::lock::for_command;
 use crate::state::store::{Dispatch, use_dispatch};
 
 /// The controls that the open exercise needs, and the result of the student's last request.
@@ -52,7 +54,7 @@ fn use_entries(task: Option<usize>) -> UseStateHandle<Entries> {
     use_effect_with(text, move |text| {
         // An exercise without entries leaves those of another embed or tab alone.
         if let Some(task) = task.filter(|_| !text.is_empty()) {
-            dispatch.workspace().homework.keep_note(Note::Fields, task, text);
+            dispatch.send(Remark::Entered(Note::Fields, task, text.clone()));
         }
     });
     entries
@@ -116,18 +118,18 @@ fn Exercise(ExerciseProps { lesson, step, is_homework, shown }: &ExerciseProps) 
                 }
             }
             Control::Switch(is_on, Some(action)) => {
-                switch("Sloppy quorum", is_on, dispatch.callback(action))
+                for_command(switch("Sloppy quorum", is_on, dispatch.callback(action)))
             }
             Control::Switch(is_on, None) => {
                 switch("Blind write", is_on, remember.reform(|it: bool| it.to_string()))
             }
             Control::Button(action) => {
                 let obstacle = action.as_ref().err().cloned();
-                html! {
+                for_command(html! {
                     <button type="button" class={classes!("button", (label == main && !can_merge).then_some("is-main"))}
                         aria-disabled={obstacle.as_ref().map(|_| "true")} title={obstacle}
                         onclick={dispatch.callback::<MouseEvent>(action.unwrap_or_else(Action::Say))}>{ &label }</button>
-                }
+                })
             }
             Control::Merge(client) => {
                 let on_open = enter.reform(move |it| vec![on_client(it)]);

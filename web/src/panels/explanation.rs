@@ -13,13 +13,11 @@ use dynamo_core::RequestId;
 use dynamo_explain::phrases::flags::anomaly_title;
 use dynamo_explain::walkthrough::Walkthrough;
 use dynamo_session::selection::why::{self, Answer, Asked, WhySubject};
-use dynamo_session::session::Explain;
 use dynamo_session::shown::Shown;
 use dynamo_session::shown::phrase::verb;
 use dynamo_session::words::text;
 use dynamo_sim::english;
 use dynamo_sim::trace::EventId;
-use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
 use crate::kit::dialog::focus;
@@ -29,7 +27,7 @@ use crate::kit::tag;
 use crate::state::shown::PanelProps;
 use crate::state::store::{Dispatch, use_dispatch};
 use crate::{parts, words};
-use what_if::{REPLAY_DELAY, WhatIfMenu};
+use what_if::WhatIfMenu;
 
 /// The id of the heading.
 const HEADING: &str = "explanation";
@@ -43,7 +41,6 @@ pub(crate) fn Explanation(PanelProps { shown }: &PanelProps) -> Html {
     let answer = shown.why.as_ref().map(|why| why.answer.clone()).or(followed.map(Answer::Steps));
     let asked = shown.why.as_ref().map(|why| &why.asked);
     use_focus(asked.zip(answer.as_ref()).map(|(asked, answer)| Place::of(asked, answer)));
-    use_confirmation(dispatch, asked);
     let Some(answer) = answer else { return tag::hint("This request has not started yet.") };
 
     let question = answer.question();
@@ -165,16 +162,4 @@ fn use_focus(place: Option<Place>) {
 
 fn is_draft(asked: Option<&Asked>) -> bool {
     asked.is_some_and(|asked| matches!(asked.subject, WhySubject::Draft(_)))
-}
-
-/// Completes the draft of a story, once that is painted.
-#[hook]
-fn use_confirmation(dispatch: &Dispatch, asked: Option<&Asked>) {
-    let dispatch = dispatch.clone();
-    let draft = if is_draft(asked) { asked.map(|asked| asked.subject.clone()) } else { None };
-    use_effect_with(draft, move |draft| {
-        let confirm = move || dispatch.dispatch(Explain::Confirm);
-        let later = draft.is_some().then(|| Timeout::new(REPLAY_DELAY, confirm));
-        move || drop(later)
-    });
 }

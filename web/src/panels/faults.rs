@@ -1,6 +1,7 @@
 //! The faults that no inspector or mode offers: any partition, one link, a zone, and any command.
 
 use crate::kit::fields::{Field, on_choose, on_submit};
+use crate::kit::lock::for_command;
 use crate::kit::tag;
 use crate::parts::{act_button, node};
 use crate::state::shown::PanelProps;
@@ -117,9 +118,9 @@ fn CutForm(props: &PanelProps) -> Html {
                     </select>
                 }) }
                 <div class="actions">
-                    <button type="submit" class="button is-main">{ "Partition" }</button>
+                    { for_command(html! { <button type="submit" class="button is-main">{ "Partition" }</button> }) }
                     { tag::button("button", "Draw a partition", dispatch.callback::<MouseEvent>(Select::Cutting(true))) }
-                    if links > 0 || !shown.view.links.clogs.is_empty() { { tag::button("button", "Heal all", heal) } }
+                    if links > 0 || !shown.view.links.clogs.is_empty() { { tag::command_button("button", "Heal all", heal) } }
                     { tag::hint(if links == 0 { "No network partition.".to_string() }
                           else { format!("{} blocked.", english::counted(links, "one-way link")) }) }
                 </div>

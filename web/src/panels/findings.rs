@@ -11,7 +11,7 @@ use dynamo_sim::trace::EventId;
 use dynamo_sim::trace::timeouts::Warnings;
 use yew::prelude::*;
 
-use crate::kit::slices::work_for_slice;
+use crate::kit::slices::{Job, Then};
 use crate::kit::tag;
 use crate::kit::text::woven;
 use crate::parts::{time, why};
@@ -37,20 +37,23 @@ pub(crate) fn Checks(props: &PanelProps) -> Html {
     let store = dispatch.clone();
     let is_replaying = use_state_eq(|| false);
     use_effect_with((reads, *is_replaying), move |&(reads, replays)| {
-        let parts = Interval::new(if reads || replays { 0 } else { CONFIRM_EVERY }, move || {
-            let mut done = Confirmation::Found;
-            if !reads {
-                work_for_slice(&mut || {
-                    done = findings.borrow_mut().confirm(store.session().player.is_playing());
-                    done == Confirmation::Replaying
-                });
-            }
+        let step = move || {
+            // A render reads the next part.
+            let done = match reads {
+                true => Confirmation::Found,
+                false => findings.borrow_mut().confirm(store.session().player.is_playing()),
+            };
             is_replaying.set(done == Confirmation::Replaying);
             if done == Confirmation::Found {
                 again.force_update();
             }
-        });
-        move || drop(parts)
+            if done == Confirmation::Replaying { Then::Continue } else { Then::Yield }
+        };
+        let (job, timer) = match reads || replays {
+            true => (Some(Job::start(step, || ())), None),
+            false => (None, Some(Interval::new(CONFIRM_EVERY, move || _ = step()))),
+        };
+        move || drop((job, timer))
     });
     // This reads the whole trace, so it is repeated only once per simulated second.
     let now = shown.view.moment.time;

@@ -1,6 +1,7 @@
 //! A form for one link in one direction: latency, loss and copies, or cut and heal.
 
 use crate::kit::fields::{Field, on_choose, on_submit, on_type};
+use crate::kit::lock::for_command;
 use crate::kit::tag;
 use crate::state::store::use_dispatch;
 use dynamo_core::Endpoint;
@@ -45,6 +46,7 @@ pub(crate) fn LinkForm(props: &LinkFormProps) -> Html {
     let act = {
         let (dispatch, error, form) = (dispatch.clone(), error.clone(), form.clone());
         move |command: Result<Command, Wrong>| match command {
+            Ok(_) if dispatch.refuse_if_busy() => {}
             Ok(command) => {
                 error.set(None);
                 form.set(Form { values: Default::default(), ..(*form).clone() });
@@ -60,7 +62,7 @@ pub(crate) fn LinkForm(props: &LinkFormProps) -> Html {
     let button = |name: &'static str, command: Command| {
         let act = act.clone();
         let onclick = Callback::from(move |_: MouseEvent| act(Ok(command.clone())));
-        tag::button("button", name, onclick)
+        tag::command_button("button", name, onclick)
     };
     let one_way = || Cut::OneWay(Vec::from([from]), Vec::from([to]));
     html! {
@@ -90,7 +92,7 @@ pub(crate) fn LinkForm(props: &LinkFormProps) -> Html {
                 }) }
                 <p class="hint" data-say="text">{ state(shown, from, to) }</p>
                 <div class="actions">
-                    <button type="submit" class="button is-main">{ "Change this link" }</button>
+                    { for_command(html! { <button type="submit" class="button is-main">{ "Change this link" }</button> }) }
                     if from != to {
                         { button("Block link", Command::Cut(one_way())) }
                         { button("Heal link", Command::HealLinks(one_way())) }

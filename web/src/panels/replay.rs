@@ -15,5 +15,5 @@ pub(crate) fn offer(offer: &Offer, dispatch: &Dispatch) -> Html {
 /// The button of that offer alone.
 pub(crate) fn button(offer: &Offer, dispatch: &Dispatch) -> Html {
     let onclick = dispatch.callback::<MouseEvent>(Replaying::Open(offer.premise.clone()));
-    tag::button("button is-small is-main replay-offer-button", &offer.question, onclick)
+    tag::command_button("button is-small is-main replay-offer-button", &offer.question, onclick)
 }

@@ -12,6 +12,7 @@ use dynamo_session::selection::tool::Tool;
 use dynamo_session::selection::topic::Topic;
 use dynamo_session::session::{Action, Jump, Select, UserInput};
 use dynamo_session::shown::Shown;
+use dynamo_session::store::Message;
 use dynamo_session::tour::insight::unbroken;
 use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::view::RequestView;
@@ -22,6 +23,7 @@ use super::cluster::settings::Settings;
 use super::quorums;
 use super::search::FindCounterexample;
 use crate::kit::hooks::find;
+use crate::kit::lock::for_command;
 use crate::kit::pane::reveal_start;
 use crate::kit::tag;
 use crate::state::shown::PanelProps;
@@ -85,7 +87,9 @@ fn answers(shown: &Shown, dispatch: &Dispatch, last: &Rc<RefCell<Last>>) -> Html
             <>
                 <p class={classes!("risk-answer", tone)}>{ unbroken(&answer) }</p>
                 if can_show {
-                    <button type="button" class="button" aria-label={format!("{name}: {}", question(risk))} {onclick}>{ name }</button>
+                    { for_command(html! {
+                        <button type="button" class="button" aria-label={format!("{name}: {}", question(risk))} {onclick}>{ name }</button>
+                    }) }
                 }
                 if !assumption.is_empty() { <p class="risk-assumption">{ unbroken(assumption) }</p> }
             </>
@@ -138,22 +142,29 @@ pub(crate) fn stale_read_offer(
     let onclick =
         move |_: MouseEvent| show(&dispatch, &shown, Risk::StaleRead, &RefCell::default());
     answers.is_possible(Risk::StaleRead).then(|| {
-        html! { <p>{ "Fresh this time. " }{ tag::button("link", "Show me a stale read", onclick) }</p> }
+        html! { <p>{ "Fresh this time. " }{ tag::command_button("link", "Show me a stale read", onclick) }</p> }
     })
 }
 
 /// Adds a demonstration to the run and plays it, with the ring in view.
 fn show(dispatch: &Dispatch, shown: &Shown, risk: Risk, last: &RefCell<Last>) {
+    if dispatch.refuse_if_busy() {
+        return;
+    }
     let Some(plan) = plan(dispatch, shown, risk) else {
         return dispatch.dispatch(Action::Fail(NOT_SHOWN.into()));
     };
-    let mut next = dispatch.session().reduce(Select::Topic(Topic::OneKey));
-    next = next.reduce(Action::InTurn(UserInput::Plan(Rc::new(plan))));
-    let run = &next.document.run;
-    last.replace((!run.is_same_run(&shown.run)).then(|| (risk, run.clone())));
+    let mut actions =
+        vec![Select::Topic(Topic::OneKey).into(), Action::InTurn(UserInput::Plan(Rc::new(plan)))];
     // In an embed the panel lies over the ring.
-    let is_embed = Surface::of(&next).is_embed;
-    dispatch.replace(if is_embed { next.reduce(Select::Tool(None)) } else { next });
+    if Surface::of(&dispatch.session()).is_embed {
+        actions.push(Select::Tool(None).into());
+    }
+    dispatch.dispatch_together(actions);
+    // The button becomes Undo for the resulting run, so that is needed at once.
+    dispatch.send(Message::Finish);
+    let run = dispatch.session().document.run.clone();
+    last.replace((!run.is_same_run(&shown.run)).then_some((risk, run)));
     // A very short window scrolls as a whole, and has the ring at its top.
     gloo_utils::window().scroll_to_with_x_and_y(0.0, 0.0);
 }

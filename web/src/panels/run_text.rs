@@ -10,9 +10,9 @@ use crate::words::{OPEN_A_FILE, SAVE_AS_A_FILE, SCRIPT_LABEL};
 use dynamo_session::course::outdated;
 use dynamo_session::files::{Unreadable, applying};
 use dynamo_session::selection::tool::Tool;
-use dynamo_session::session::{Action, Navigate, Select, Session, Stored, Unstored};
+use dynamo_session::session::{Action, Select, Unstored};
 use dynamo_session::storage::library::Entry;
-use dynamo_session::storage::workspace::Workspace;
+use dynamo_session::store::{Remark, WorkChange};
 use dynamo_sim::ParseError;
 use dynamo_sim::script::END_OF_LINE;
 use web_sys::HtmlTextAreaElement;
@@ -50,10 +50,9 @@ pub(crate) fn RunText(props: &RunTextProps) -> Html {
         let (text, area) = (text.clone(), area.clone());
         let (dispatch, on_close, error) = (dispatch.clone(), props.on_close.clone(), error.clone());
         move || match checked(&text) {
-            Ok(action) => {
+            Ok(opening) => {
                 error.set(None);
-                dispatch.replace(applied(&dispatch.session(), action, is_stale));
-                dispatch.workspace().discard_draft();
+                dispatch.send(WorkChange::ApplyDraft { opening, is_stale });
                 on_close.emit(());
             }
             Err(wrong) => {
@@ -68,10 +67,10 @@ pub(crate) fn RunText(props: &RunTextProps) -> Html {
             }
         }
     };
-    let leave = |name: &'static str, how: fn(&mut Workspace)| {
+    let leave = |name: &'static str, remark: fn() -> Remark| {
         let (dispatch, error, update) = (dispatch.clone(), error.clone(), update.clone());
         let onclick = Callback::from(move |_| {
-            how(&mut dispatch.workspace());
+            dispatch.send(remark());
             error.set(None);
             update.force_update();
         });
@@ -80,7 +79,7 @@ pub(crate) fn RunText(props: &RunTextProps) -> Html {
     let oninput = on_type({
         let (dispatch, source, update) = (dispatch.clone(), props.script.clone(), update.clone());
         move |text| {
-            dispatch.workspace().type_draft(&dispatch.session(), &source, text);
+            dispatch.send(Remark::TypeDraft { source: source.clone(), text });
             update.force_update();
         }
     });
@@ -127,9 +126,9 @@ pub(crate) fn RunText(props: &RunTextProps) -> Html {
                 <div class="actions">
                     <button type="submit" class="button is-main">{ if is_stale { "Apply as a new document" } else { "Apply" } }</button>
                     if is_stale {
-                        { leave("Show the current text", Workspace::close_draft) }
+                        { leave("Show the current text", || Remark::CloseDraft) }
                     } else if draft.is_some() {
-                        { leave("Discard edits", Workspace::discard_draft) }
+                        { leave("Discard edits", || Remark::DiscardDraft) }
                     }
                     <span class="actions file-actions">
                         { file_button(OPEN_A_FILE, files::choose) }
@@ -151,23 +150,6 @@ fn checked(text: &str) -> Result<Action, Unreadable> {
     obstacle
         .or_else(|| dynamo_lessons::unsolved(text))
         .map_or(Ok(action), |it| Err(Unreadable::Lesson(it)))
-}
-
-/// A draft of another revision must not overwrite the open one.
-fn applied(session: &Session, action: Action, is_stale: bool) -> Session {
-    match action {
-        Action::Navigate(Navigate::Open(saved)) if !is_stale => {
-            session.reduce(Navigate::Edit(saved))
-        }
-        Action::Navigate(Navigate::Study(study, _)) if !is_stale => session.with_markdown(*study),
-        Action::Navigate(Navigate::Study(study, _))
-            if let Some(list) =
-                study.source().and_then(|it| session.reduce(Select::Tool(None)).with_list(it)) =>
-        {
-            list.reduce(Stored::MarkAsWork)
-        }
-        open => session.reduce(open).reduce(Stored::MarkAsWork),
-    }
 }
 
 /// Saves the draft, or else the run with its branches.

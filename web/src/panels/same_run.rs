@@ -8,6 +8,7 @@ use dynamo_session::session::Branching;
 use yew::prelude::*;
 
 use crate::kit::fields::use_select;
+use crate::kit::lock::for_command;
 use crate::state::store::use_dispatch;
 
 #[derive(PartialEq, Properties)]
@@ -35,10 +36,12 @@ pub(crate) fn SameRun(SameRunProps { document }: &SameRunProps) -> Html {
     html! {
         <label class="labelled">
             { "Same run with…" }
-            <select ref={select} class="input" {onchange}>
-                <option value="">{ "nothing changed" }</option>
-                { for names.iter().map(|name| html! { <option value={name.clone()}>{ name }</option> }) }
-            </select>
+            { for_command(html! {
+                <select ref={select} class="input" {onchange}>
+                    <option value="">{ "nothing changed" }</option>
+                    { for names.iter().map(|name| html! { <option value={name.clone()}>{ name }</option> }) }
+                </select>
+            }) }
         </label>
     }
 }

@@ -13,10 +13,10 @@ use dynamo_session::shown::Shown;
 use dynamo_sim::history::{Bookmark, PickName, Saved};
 use dynamo_sim::script::half_width;
 use dynamo_sim::swarm::FaultGroup;
-use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
 use crate::kit::fields::{Field, on_submit, on_type};
+use crate::kit::slices::{Job, Then};
 use crate::kit::tag;
 use crate::state::shown::PanelProps;
 use crate::state::store::{Dispatch, use_dispatch};
@@ -46,14 +46,7 @@ struct Search {
 enum Seen {
     Nothing,
     Wrong(String),
-    /// The search goes on. Each new number of `slices` starts the next slice.
-    Going {
-        slices: u32,
-        tried: u32,
-        bound: u32,
-        rate: u32,
-        is_found: bool,
-    },
+    Going { tried: u32, bound: u32, rate: u32, is_found: bool },
     Over(String),
 }
 
@@ -72,17 +65,19 @@ pub(crate) fn FindCounterexample(props: &PanelProps) -> Html {
     });
     let seen = use_state_eq(|| Seen::Nothing);
     let running: Running = use_mut_ref(|| None);
-    let slices = match &*seen {
-        Seen::Going { slices, .. } => Some(*slices),
-        _ => None,
-    };
-    use_effect_with(slices, {
-        let (seen, running, dispatch) = (seen.clone(), running.clone(), dispatch.clone());
-        move |slices| {
-            let next = slices.map(|slices| {
-                Timeout::new(0, move || seen.set(slice(&running, slices + 1, &dispatch)))
-            });
-            move || drop(next)
+    let is_going = matches!(*seen, Seen::Going { .. });
+    use_effect_with(is_going, {
+        let (seen, running, dispatch) = (seen.setter(), running.clone(), dispatch.clone());
+        move |is_going| {
+            let step = move || {
+                if running.borrow().is_none() {
+                    return Then::Stop;
+                }
+                seen.set(slice(&running, &dispatch));
+                Then::Yield
+            };
+            let job = is_going.then(|| Job::start(step, || ()));
+            move || drop(job)
         }
     });
     let start = {
@@ -91,11 +86,11 @@ pub(crate) fn FindCounterexample(props: &PanelProps) -> Html {
         move || seen.set(begin(&shown, &form, &running))
     };
     // One button for both, so that it keeps the keyboard focus.
-    let (kind, name) = if slices.is_some() { ("button", "Stop") } else { ("submit", "Search") };
+    let (kind, name) = if is_going { ("button", "Stop") } else { ("submit", "Search") };
     let stop = {
         let (seen, running, dispatch) = (seen.clone(), running.clone(), dispatch.clone());
         Callback::from(move |event: MouseEvent| {
-            if slices.is_some() {
+            if is_going {
                 // The button is about to become a submit button, and this click would start a new
                 // search.
                 event.prevent_default();
@@ -225,11 +220,11 @@ fn begin(shown: &Shown, form: &Form, running: &Running) -> Seen {
     let finder = CounterexampleSearch::new(goal, setup, form.troubles.clone(), bound);
     let begun = js_sys::Date::now();
     running.replace(Some(Search { finder, goal, bound, begun }));
-    Seen::Going { slices: 0, tried: 0, bound, rate: 0, is_found: false }
+    Seen::Going { tried: 0, bound, rate: 0, is_found: false }
 }
 
 /// Runs one more slice, and returns what to show.
-fn slice(running: &Running, slices: u32, dispatch: &Dispatch) -> Seen {
+fn slice(running: &Running, dispatch: &Dispatch) -> Seen {
     let mut running = running.borrow_mut();
     let Some(Search { finder, goal, bound, begun }) = &mut *running else { return Seen::Nothing };
     finder.step(SLICE);
@@ -242,7 +237,7 @@ fn slice(running: &Running, slices: u32, dispatch: &Dispatch) -> Seen {
     }
     let seconds = (js_sys::Date::now() - *begun) / 1_000.0;
     let rate = if seconds > 0.0 { f64::from(tried) / seconds } else { 0.0 } as u32;
-    Seen::Going { slices, tried, bound, rate, is_found: status == SearchStatus::Shrinking }
+    Seen::Going { tried, bound, rate, is_found: status == SearchStatus::Shrinking }
 }
 
 fn stopped(running: &Running, dispatch: &Dispatch) -> Seen {

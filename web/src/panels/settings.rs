@@ -9,6 +9,7 @@ use dynamo_analysis::timeouts::{Misfit, misfit};
 use dynamo_session::commands::settings::{Values, help, is_live, matches};
 use dynamo_session::session::{Action, Navigate, Replaying, UserInput};
 use dynamo_session::shown::Shown;
+use dynamo_session::store::Reply;
 use dynamo_sim::script::{
     Line, SETTINGS, SettingGroup, SettingSpec, standard_term, unused_settings,
 };
@@ -16,6 +17,7 @@ use dynamo_sim::{Command, Script};
 use yew::prelude::*;
 
 use crate::kit::fields::{Choice, Field, on_submit, on_type};
+use crate::kit::lock::for_command;
 use crate::kit::pane::pane;
 use crate::kit::tag;
 use crate::kit::text::length;
@@ -78,10 +80,12 @@ enum Use {
 
 fn submit(how: Use, draft: &Draft, dispatch: &Dispatch, members: usize) -> Option<()> {
     let commands = draft.commands(members, how != Use::Apply)?;
+    let mut actions = Vec::new();
     match how {
         Use::Apply => {}
         Use::Start => {
-            dispatch.dispatch(Navigate::NewRun(Box::new(draft.apply(draft.current.setup.clone())?)))
+            let setup = draft.apply(draft.current.setup.clone())?;
+            actions.push(Navigate::NewRun(Box::new(setup)).into());
         }
         Use::Replay => {
             draft.apply(draft.current.setup.clone())?;
@@ -91,12 +95,11 @@ fn submit(how: Use, draft: &Draft, dispatch: &Dispatch, members: usize) -> Optio
         }
     }
     if !commands.is_empty() {
-        dispatch.dispatch(Action::InTurn(UserInput::Settings(commands)));
-        // The notice says why, and what was typed stays.
-        let is_refused = dispatch.session().notice.as_ref().is_some_and(|it| it.is_error);
-        if is_refused && !dispatch.is_waiting() {
-            return None;
-        }
+        actions.push(Action::InTurn(UserInput::Settings(commands)));
+    }
+    // The notice says why, and what was typed stays.
+    if let Reply::Busy | Reply::Rejected(_) = dispatch.dispatch_together(actions) {
+        return None;
     }
     draft.clear();
     Some(())
@@ -127,10 +130,10 @@ fn Form(FormProps { initial, current, members, has_steps }: &FormProps) -> Html 
     let button = |name: &'static str, how: Use| {
         let is_off = how == Use::Apply && main != Use::Apply;
         let onclick = (how != main && !is_off).then(|| run.reform(move |_: MouseEvent| how));
-        html! {
+        for_command(html! {
             <button type={if how == main { "submit" } else { "button" }} form="settings" {onclick}
                 class={classes!("button", (how == main && !pending.is_empty()).then_some("is-main"), (how == Use::Start && how != main).then_some("is-quiet"))} aria-disabled={is_off.then_some("true")}>{ name }</button>
-        }
+        })
     };
     let onsubmit = on_submit({
         let run = run.clone();

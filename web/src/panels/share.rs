@@ -20,6 +20,7 @@ use dynamo_session::course::hand_in;
 use dynamo_session::course::predicted::Predicted;
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::Session;
+use dynamo_session::store::Remark;
 use yew::prelude::*;
 
 use crate::adapters::pictures::{Diagrams, Figure};
@@ -109,7 +110,7 @@ pub(crate) fn Share(props: &ShareProps) -> Html {
     let copied = use_state_eq(|| None);
     let site = use_site(subject.graded_lesson().is_some());
     let link = use_link(&subject, &site.address, &copied);
-    let on_share = note_sharing(session, link.fragment.is_ok(), &dispatch);
+    let on_share = note_sharing(link.fragment.is_ok(), &dispatch);
     let graded = subject.graded_lesson().filter(|_| link.fragment.is_ok());
     let is_run = session.document.study().is_none() && session.chapter().is_none();
     let has_logs = !subject.is_lesson() && subject.obstacle.is_none();
@@ -136,12 +137,11 @@ pub(crate) fn Share(props: &ShareProps) -> Html {
 
 /// Notes that students may now have the link. Opening the dialog shares nothing, because it also
 /// leads to a teacher's controls.
-fn note_sharing(session: &Rc<Session>, has_link: bool, dispatch: &Dispatch) -> Callback<Event> {
+fn note_sharing(has_link: bool, dispatch: &Dispatch) -> Callback<Event> {
     let dispatch = dispatch.clone();
-    let session = session.clone();
     Callback::from(move |event: Event| {
         if has_link && !is_within(&event, ".share-teaching") {
-            dispatch.workspace().share(&session);
+            dispatch.send(Remark::Shared);
         }
     })
 }

@@ -12,6 +12,7 @@ use yew::prelude::*;
 use crate::kit::fields::is_within;
 use crate::kit::hooks::{use_media, use_window_event};
 use crate::kit::icons::Icon;
+use crate::kit::lock::for_command;
 use crate::state::store::use_dispatch;
 
 /// Matches if the column of controls has room for the status.
@@ -154,17 +155,17 @@ fn list(problems: &[ClusterProblem], recover: Option<Html>, give: &Callback<Acti
 
 fn remedy_button(remedy: &Remedy, text: &str, give: &Callback<Action>) -> Html {
     let action = Action::of_remedy(remedy);
-    html! {
+    for_command(html! {
         <button key={remedy.command.to_string()} type="button" class={classes!("link", remedy.opens_merge.then_some("is-merge"))} aria-label={remedy.name.clone()}
             title={remedy.name.clone()} onclick={give.reform(move |_| action.clone())}>{ text }</button>
-    }
+    })
 }
 
 fn recover_button(give: &Callback<Action>) -> Html {
-    html! {
+    for_command(html! {
         <button type="button" class="link is-main" onclick={give.reform(|_| Action::InTurn(UserInput::Recover))}
             title="End every fault, let hints arrive, then repair what still differs">{ "Recover all" }</button>
-    }
+    })
 }
 
 /// The remedies beside the sentences: those of the faults, which sort first, or else of the first

@@ -10,6 +10,7 @@ use dynamo_sim::history::BranchTree;
 use yew::prelude::*;
 
 use crate::kit::hooks::{find, focus_first};
+use crate::kit::lock::for_command;
 use crate::kit::pane::reveal;
 use crate::state::store::use_dispatch;
 
@@ -79,10 +80,10 @@ fn row(row: &Row, open: Option<&WhatIf>, choose: &Callback<WhatIf>) -> Html {
         let is_shown = open.is_some_and(|open| open.has_values_of(premise));
         let premise = premise.clone();
         let onclick = choose.reform(move |_: MouseEvent| premise.clone());
-        html! {
+        for_command(html! {
             <button type="button" class="button is-small" aria-label={clause.clone()}
                 aria-current={is_shown.then_some("true")} {onclick}>{ value }</button>
-        }
+        })
     };
     html! {
         <div>

@@ -10,6 +10,7 @@ use dynamo_sim::{Command, View};
 use yew::prelude::*;
 
 use crate::kit::fields::{switch, use_select};
+use crate::kit::lock::for_command;
 use crate::state::store::{Dispatch, use_dispatch};
 
 const MODES: [(Strictness, &str); 3] =
@@ -50,7 +51,7 @@ impl QuorumMode {
             let mode = if is_on { Strictness::Sloppy } else { Strictness::Strict };
             dispatch.dispatch(Action::in_turn(Command::Set(Setting::Mode(mode))));
         });
-        switch("Sloppy quorum", self.is_sloppy(), on_change)
+        for_command(switch("Sloppy quorum", self.is_sloppy(), on_change))
     }
 }
 
@@ -68,11 +69,13 @@ fn ModeList(QuorumMode { now, offers_local, .. }: &QuorumMode) -> Html {
         <div class="quorum-mode">
             <label class="labelled">
                 <span>{ "Mode" }</span>
-                <select ref={node} class="input" aria-label="Quorum mode" {onchange}>
-                    { for offered.map(|(mode, name)| html! {
-                        <option key={name} value={mode.to_string()} selected={mode == *now}>{ name }</option>
-                    }) }
-                </select>
+                { for_command(html! {
+                    <select ref={node} class="input" aria-label="Quorum mode" {onchange}>
+                        { for offered.map(|(mode, name)| html! {
+                            <option key={name} value={mode.to_string()} selected={mode == *now}>{ name }</option>
+                        }) }
+                    </select>
+                }) }
             </label>
         </div>
     }

@@ -13,9 +13,9 @@ use crate::kit::icons::Icon;
 use crate::kit::tag;
 use crate::kit::text::value;
 use crate::platform::clipboard;
-use crate::state::dialogs::Open;
 use crate::state::store::use_dispatch;
 use crate::words::NOT_COPIED;
+use dynamo_session::store::dialogs::Open;
 
 /// The number of characters that are shown in place.
 const SHORT: usize = 48;
@@ -99,8 +99,9 @@ struct ShowAllProps {
 fn ShowAll(ShowAllProps { text, is_icon }: &ShowAllProps) -> Html {
     let dispatch = use_dispatch();
     let text = text.clone();
-    let onclick =
-        Callback::from(move |_: MouseEvent| dispatch.open_dialog(Open::FullValue(text.clone())));
+    let onclick = Callback::from(move |_: MouseEvent| {
+        dispatch.open_dialog(Open::FullValue(text.as_str().into()))
+    });
     let name = "Show all";
     html! {
         if *is_icon {

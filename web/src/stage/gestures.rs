@@ -21,7 +21,6 @@ use super::pointer::{Button, Press, item_at, place_in};
 use crate::kit::dialog;
 use crate::kit::hooks::find;
 use crate::platform::{presentation, shortcuts};
-use crate::state::dialogs::Open;
 use crate::state::store::Dispatch;
 
 /// The stage as it was last drawn, and the receivers of what is done on it.
@@ -143,7 +142,7 @@ impl Gestures {
         });
         let has_power = self.frame.has_power && !self.hand.is_out;
         let list = node_list(&self.sight, self.frame.size, has_power, on_press);
-        self.dispatch.open_dialog(Open::OtherNodes(list));
+        self.dispatch.open_other_nodes(list);
     }
 
     fn press_item(&self, id: &str) {

@@ -16,6 +16,7 @@ use yew::prelude::*;
 use crate::kit::fields::Choice;
 use crate::kit::shapes::element;
 use crate::kit::tag;
+use crate::state::store::{Dispatch, use_dispatch};
 use crate::words::hand as words;
 
 /// The state of cutting by hand, and its callbacks.
@@ -32,6 +33,7 @@ pub(crate) struct Hand {
     said: UseStateHandle<String>,
     on_cutting: Callback<bool>,
     on_command: Callback<Command>,
+    dispatch: Dispatch,
 }
 
 /// Cutting by hand on one stage.
@@ -51,6 +53,7 @@ pub(crate) fn use_hand(
         said: use_state_eq(String::new),
         on_cutting,
         on_command,
+        dispatch: use_dispatch(),
     };
     // The marks and the message are removed when marking ends.
     let (marked, said) = (hand.marked.clone(), hand.said.clone());
@@ -141,6 +144,8 @@ impl Hand {
     fn cut(&self, view: &View, these: &[Endpoint]) {
         let stops = if self.is_out { *self.stops } else { Stops::Both };
         match cut_off(view, these, stops) {
+            // The marks stay for another try.
+            Ok(_) if self.dispatch.refuse_if_busy() => {}
             Ok(command) => {
                 self.on_command.emit(command);
                 self.put_away();

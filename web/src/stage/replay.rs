@@ -7,7 +7,6 @@ use dynamo_session::document::replay::OpenReplay;
 use dynamo_session::session::{Replaying, Session};
 use dynamo_session::shown::replay::{Comparison, Side};
 use dynamo_session::trace::order::Way;
-use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
 use super::still::Still;
@@ -19,8 +18,6 @@ use crate::state::surface::Surface;
 
 /// Two rings need this many pixels.
 const SIDE_BY_SIDE: f64 = 640.0;
-/// The replay waits for so many milliseconds, so that the press is answered first.
-const DELAY: u32 = 30;
 
 /// The open replay.
 pub(crate) fn comparison(session: &Rc<Session>) -> Html {
@@ -38,14 +35,6 @@ fn Replay(ReplayProps { open }: &ReplayProps) -> Html {
     let (width, _) = use_size(&node);
     // With room for one ring, the replay is the news.
     let chosen = use_state_eq(|| 1);
-    use_effect_with(open.result.is_none(), {
-        let dispatch = dispatch.clone();
-        move |is_empty| {
-            let simulate = move || dispatch.dispatch(Replaying::Simulate);
-            let later = is_empty.then(|| Timeout::new(DELAY, simulate));
-            move || drop(later)
-        }
-    });
     let comparison = use_memo(open.clone(), |_| Comparison::of(&dispatch.session()));
     let exit = |class, name: &str, action: Replaying| {
         tag::button(class, name, dispatch.callback::<MouseEvent>(action))

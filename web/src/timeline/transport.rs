@@ -5,6 +5,7 @@ use dynamo_session::trace::order::Way;
 use yew::prelude::*;
 
 use crate::kit::icons::Icon;
+use crate::kit::lock::for_command;
 use crate::kit::tag;
 use crate::platform::presentation;
 use crate::state::store::{Dispatch, use_dispatch};
@@ -33,9 +34,9 @@ pub(crate) fn Transport(props: &TransportProps) -> Html {
             let action = if presentation::is_on() { Playback::Page } else { Playback::Advance };
             dispatch.dispatch(action(way));
         };
-        html! {
+        for_command(html! {
             <button type="button" class="button is-icon is-quiet" aria-label={name} title={name} {onclick}>{ icon_html(icon) }</button>
-        }
+        })
     };
     let presenter = dispatch.clone();
     let on_exit = {
@@ -44,10 +45,12 @@ pub(crate) fn Transport(props: &TransportProps) -> Html {
     };
     html! {
         <div class={classes!("transport", props.is_first.then_some("is-first"))} role="group" aria-label="Playback controls">
-            <button type="button" class={classes!("button", props.is_main.then_some("is-main"), "is-play")} title="Space"
-                onclick={dispatch.callback::<MouseEvent>(Playback::Toggle)}>
-                { icon }<span>{ name }</span>
-            </button>
+            { for_command(html! {
+                <button type="button" class={classes!("button", props.is_main.then_some("is-main"), "is-play")} title="Space"
+                    onclick={dispatch.callback::<MouseEvent>(Playback::Toggle)}>
+                    { icon }<span>{ name }</span>
+                </button>
+            }) }
             { step(Way::Back, "Previous step", BACK) }
             { step(Way::Forward, "Next step", FORWARD) }
             if props.can_present {

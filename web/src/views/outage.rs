@@ -13,6 +13,7 @@ use yew::prelude::*;
 use super::bar::bar;
 use crate::kit::fields::NumberChoice;
 use crate::kit::hooks::focus_first;
+use crate::kit::lock::for_command;
 use crate::kit::tag;
 use crate::parts::quorum_mode::QuorumMode;
 use crate::state::store::Dispatch;
@@ -48,10 +49,9 @@ fn button(
     let onclick = Callback::from(move |_: MouseEvent| {
         // The button disappears with its view.
         focus_first("#view");
-        dispatch.dispatch(Select::Focus(key.clone()));
-        if let Some(request) = then.clone() {
-            dispatch.dispatch(Action::InTurn(UserInput::Request(request)));
-        }
+        let mut actions = vec![Select::Focus(key.clone()).into()];
+        actions.extend(then.clone().map(|request| Action::InTurn(UserInput::Request(request))));
+        dispatch.dispatch_together(actions);
     });
     html! { <button type="button" {class} {title} aria-label={name} {onclick}>{ text }</button> }
 }
@@ -148,7 +148,7 @@ fn working(view: &View, inventory: &Inventory, outage: &Outage, dispatch: &Dispa
             needed: None,
             strictness: Some(MODES[column]).filter(|it| *it != mode),
         };
-        button(dispatch, "button", "Get one of them".into(), None, key, Some(request))
+        for_command(button(dispatch, "button", "Get one of them".into(), None, key, Some(request)))
     });
     let send = dispatch.clone();
     let is_free = dispatch.session().offers().shortcuts;

@@ -28,7 +28,7 @@ pub(crate) struct SharesProps {
 #[component]
 pub(crate) fn Shares(SharesProps { ring, earlier, can_rehash }: &SharesProps) -> Html {
     let onclick = use_dispatch().callback::<MouseEvent>(Action::InTurn(UserInput::Tokens(1)));
-    let mut replay = can_rehash.then(|| tag::button("link", "Try it", onclick));
+    let mut replay = can_rehash.then(|| tag::command_button("link", "Try it", onclick));
     let mut rows = match earlier {
         Some(rings) => rings.iter().map(|other| Ring::clone(other)).collect(),
         None => alternatives(ring),

@@ -208,6 +208,11 @@ impl Entries {
         reopened(session, &opened, &entry.screen)
     }
 
+    /// Whether an entry is of the current place, and has no more layers than the current entry.
+    pub(super) fn is_beneath(&self, entry: &Entry) -> bool {
+        entry.place.is_same(self.place()) && entry.depth() <= self.wanted.depth()
+    }
+
     /// Whether the current entry is that of a dialog.
     pub fn has_dialog(&self) -> bool {
         self.wanted.layers.contains(&Layer::Dialog)
@@ -268,6 +273,6 @@ fn is_opened_by_user(layer: Layer, before: &Session, session: &Session) -> bool 
     match layer {
         Layer::Menu | Layer::Tool | Layer::Dialog | Layer::Enlarged => true,
         Layer::Merge if session.chapter().is_some() || session.is_lecture() => false,
-        _ => !has_stepped && !before.has_postponed_actions(),
+        _ => !has_stepped && !before.has_layers_to_open(),
     }
 }

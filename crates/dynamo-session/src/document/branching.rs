@@ -9,6 +9,7 @@ use dynamo_sim::{Command, Moment, Script};
 
 use super::{Document, Edit};
 use crate::trace::order;
+use crate::trace::refusal::Refusal;
 use crate::words;
 
 /// The tree in which one run has the lines of a script. All runs share the end, so that stays.
@@ -16,14 +17,16 @@ fn with_lines(
     tree: &BranchTree,
     place: Place,
     script: Script,
-) -> Result<(BranchTree, Place), String> {
+) -> Result<(BranchTree, Place), Refusal> {
     let script = Script { lines: script.lines, ..tree.script(place) };
     // Delayed lines are stored twice, which can exceed the limits of a file.
     let fits = |(tree, shown): &(BranchTree, Place)| {
         let saved = Saved { tree: tree.clone(), shown: *shown, bookmark: None, recorded: None };
         saved.to_string().parse::<Saved>().is_ok()
     };
-    tree.rewritten(place, script).filter(fits).ok_or_else(|| words::unfit(BranchError::TooManyActs))
+    tree.rewritten(place, script)
+        .filter(fits)
+        .ok_or_else(|| words::unfit(BranchError::TooManyActs).into())
 }
 
 /// Like [`BranchTree::act`], but a branch also grows ahead of its parent's lines that it has only delayed.
@@ -61,7 +64,7 @@ impl Document {
     }
 
     /// After commands were inserted into `old`, gives all runs but the shown one their times back.
-    pub(crate) fn confine(&mut self, old: &Document) -> Result<(), String> {
+    pub(crate) fn confine(&mut self, old: &Document) -> Result<(), Refusal> {
         let mut others = old.tree.places().into_iter().filter(|(place, _)| *place != self.place);
         if others.all(|(place, _)| self.tree.script(place) == old.tree.script(place)) {
             return Ok(());
@@ -80,7 +83,7 @@ impl Document {
     }
 
     /// Gives the shown branch the lines that another document shows.
-    pub(crate) fn take_lines(&mut self, other: &Document) -> Result<(), String> {
+    pub(crate) fn take_lines(&mut self, other: &Document) -> Result<(), Refusal> {
         let (tree, place) = with_lines(&self.tree, self.place, other.tree.script(other.place))?;
         self.apply(Edit::Replace(tree, place))?;
         self.inherit_ids_in_shown_run(other);

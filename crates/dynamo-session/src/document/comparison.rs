@@ -6,6 +6,7 @@ use dynamo_sim::{Command, Moment, Time, TraceEvent, transcript};
 
 use super::{Document, work_at_once};
 use crate::commands::what_if::WhatIf;
+use crate::trace::refusal::Refusal;
 use crate::trace::shared::SharedRun;
 use crate::words::text;
 
@@ -43,7 +44,7 @@ impl Document {
     }
 
     /// Simulates the shown branch under other settings. Its commands keep their times.
-    pub(super) fn varied(&self, premise: &WhatIf) -> Result<Comparison, String> {
+    pub(super) fn varied(&self, premise: &WhatIf) -> Result<Comparison, Refusal> {
         let premise =
             premise.only_settings().ok_or("Under traffic, a replay can only change settings.")?;
         let mut script = premise.apply(&self.tree.script(self.place))?;

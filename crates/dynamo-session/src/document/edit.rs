@@ -16,6 +16,7 @@ use crate::document::activity::Activity;
 use crate::selection::look::Look;
 use crate::trace::preparation;
 use crate::trace::problems::{refusals, refused};
+use crate::trace::refusal::Refusal;
 use crate::words;
 
 /// More commands than this are simulated in one replay instead of one after the other.
@@ -63,7 +64,7 @@ impl Document {
     /// # Errors
     ///
     /// Why it is impossible. The document is then unchanged.
-    pub fn apply(&mut self, edit: Edit) -> Result<(), String> {
+    pub fn apply(&mut self, edit: Edit) -> Result<(), Refusal> {
         let mut next = self.clone();
         next.0.is_edited |= matches!(
             edit,
@@ -114,7 +115,7 @@ impl Document {
             Edit::Show(place) => next.show(place),
             // The trunk has this name in every list.
             Edit::Rename(_, name) if name.trim() == "Original run" => {
-                return Err(words::unfit(BranchError::Name));
+                return Err(words::unfit(BranchError::Name).into());
             }
             Edit::Rename(index, name) => {
                 Rc::make_mut(&mut next.0.tree).rename(index, &name).map_err(words::unfit)?;
@@ -128,15 +129,13 @@ impl Document {
             Edit::Vary(premise) => {
                 next.0.comparison = Some(self.varied(&premise)?);
                 if let Some(why) = next.why_variant_cannot_follow() {
-                    return Err(why);
+                    return Err(why.into());
                 }
             }
             Edit::Swap => next.swap(),
             Edit::Part => next.0.comparison = None,
         }
-        if preparation::is_interrupted() {
-            return Err(String::new());
-        }
+        preparation::check_uninterrupted()?;
         // Commands in the tour or in a lesson are part of taking it.
         let is_guided = next.is_lesson() || next.activity.chapter().is_some() && !is_annotation;
         if !is_guided && !self.identity.is_presented && next.tree != self.tree {
@@ -179,7 +178,7 @@ impl Document {
         Some(Edit::Comment(line, note.comments(None)))
     }
 
-    fn add(&mut self, commands: &[(Moment, Command)]) -> Result<(), String> {
+    fn add(&mut self, commands: &[(Moment, Command)]) -> Result<(), Refusal> {
         for (at, command) in commands {
             let Contents { tree, place, run, comparison, .. } = &mut self.0;
             *place = branching::act(Rc::make_mut(tree), *place, *at, command.clone())
@@ -196,25 +195,25 @@ impl Document {
         self.check_accepted(commands)
     }
 
-    fn insert(&mut self, commands: &[(Moment, Command)]) -> Result<(), String> {
+    fn insert(&mut self, commands: &[(Moment, Command)]) -> Result<(), Refusal> {
         let mut script = self.tree.script(self.place);
         for (at, command) in commands {
             script.insert(*at, command.clone());
         }
         let Some((tree, place)) = self.with_branches(script) else {
             // If a command is at fault, the simulator says why.
-            return self.add(commands).and(Err(words::unfit(BranchError::TooManyActs)));
+            return self.add(commands).and(Err(words::unfit(BranchError::TooManyActs).into()));
         };
         self.replace(tree, place);
         self.check_accepted(commands)
     }
 
     /// Fails if the simulator has rejected one of the commands that were just added.
-    fn check_accepted(&self, commands: &[(Moment, Command)]) -> Result<(), String> {
+    fn check_accepted(&self, commands: &[(Moment, Command)]) -> Result<(), Refusal> {
         let refusals = refusals(&self.run);
         let mut lines = commands.iter().filter_map(|(at, command)| self.line_of(*at, command));
         let own = lines.find_map(|line| refusals.iter().find(|it| it.line == line));
-        own.map_or(Ok(()), |it| Err(refused(it)))
+        own.map_or(Ok(()), |it| Err(refused(it).into()))
     }
 
     /// The index of the last line that gives a command at a moment.
@@ -223,7 +222,7 @@ impl Document {
         self.run.get().script().lines.iter().rposition(is_it)
     }
 
-    fn advance(&mut self, index: usize, to: Moment) -> Result<(), String> {
+    fn advance(&mut self, index: usize, to: Moment) -> Result<(), Refusal> {
         let mut script = self.tree.script(self.place);
         let line = script.lines.remove(index);
         let index = script.insert(to, line.command);

@@ -7,6 +7,7 @@ use super::Document;
 use super::activity::Activity;
 use crate::trace::order::{self, Turn, boundaries, next_millisecond, start, turns};
 use crate::trace::problems::newly_refused;
+use crate::trace::refusal::Refusal;
 use crate::trace::shared::SharedRun;
 use crate::trace::{hold, stops};
 
@@ -31,7 +32,7 @@ impl Document {
         &mut self,
         now: Moment,
         span: Duration,
-    ) -> Result<(Moment, Vec<Turn>), String> {
+    ) -> Result<(Moment, Vec<Turn>), Refusal> {
         let run = self.run.clone();
         if !self.keeps_order(now) {
             return Ok((now, Vec::new()));
@@ -54,12 +55,12 @@ impl Document {
     }
 
     /// Delays each step after a moment until those before it have their results.
-    pub(crate) fn reflow(&mut self, turns: Vec<Turn>, after: Moment) -> Result<(), String> {
+    pub(crate) fn reflow(&mut self, turns: Vec<Turn>, after: Moment) -> Result<(), Refusal> {
         self.postpone_turns(Vec::new(), turns, after)
     }
 
     /// Lets each command of a replay wait for what it waited for in the `old` run.
-    pub(super) fn keep_turns(&mut self, old: &SharedRun) -> Result<(), String> {
+    pub(super) fn keep_turns(&mut self, old: &SharedRun) -> Result<(), Refusal> {
         let boundaries = boundaries(old);
         let turns = boundaries.iter().copied().map(Turn::patient).collect();
         // A client that did not wait for the rest has still waited for its own response.

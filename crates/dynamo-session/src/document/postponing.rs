@@ -9,7 +9,8 @@ use itertools::Itertools;
 
 use super::{Document, Edit};
 use crate::trace::order::{self, Turn, next_millisecond};
-use crate::trace::preparation::result_of_work;
+use crate::trace::preparation::{LongWork, result_of_work};
+use crate::trace::refusal::Refusal;
 use crate::trace::shared::SharedRun;
 use crate::trace::stops;
 
@@ -127,14 +128,14 @@ impl Document {
         follow_ups: Vec<RequestId>,
         mut turns: Vec<Turn>,
         after: Moment,
-    ) -> Result<(), String> {
+    ) -> Result<(), Refusal> {
         let mut postponing = Postponing::of(self);
         let find = async move |slicer: &Slicer| {
             postponing.await_responses(&follow_ups, &mut turns, slicer).await;
             postponing.reflow(turns, after, slicer).await;
             postponing.delays
         };
-        let delays = result_of_work("postpone", self.tree.script(self.place), find);
+        let delays = result_of_work(LongWork::Postpone, self.tree.script(self.place), find);
         self.postpone(delays.unwrap_or_default())
     }
 
@@ -144,14 +145,14 @@ impl Document {
         turns: &mut [Turn],
         from: Moment,
         behind: Time,
-    ) -> Result<(), String> {
+    ) -> Result<(), Refusal> {
         let mut postponing = Postponing::of(self);
         postponing.move_behind(turns, from, behind);
         self.postpone(postponing.delays)
     }
 
     /// Makes all delays one change.
-    fn postpone(&mut self, delays: Vec<(Moment, Duration)>) -> Result<(), String> {
+    fn postpone(&mut self, delays: Vec<(Moment, Duration)>) -> Result<(), Refusal> {
         if delays.is_empty() { Ok(()) } else { self.apply(Edit::Postpone(delays)) }
     }
 }

@@ -12,6 +12,7 @@ use crate::commands::forms::numbered;
 use crate::course::loose_notes::Lifted;
 use crate::trace::order::{self, Turn, next_millisecond, start, turns};
 use crate::trace::problems::{no_longer_apply, refusals, refused};
+use crate::trace::refusal::Refusal;
 use crate::trace::shared::SharedRun;
 
 /// A document after a change of its steps.
@@ -35,7 +36,7 @@ impl Document {
         listed: &SharedRun,
         index: usize,
         commands: &[Command],
-    ) -> Result<Rearranged, String> {
+    ) -> Result<Rearranged, Refusal> {
         let step = &listed.index().steps.all()[index];
         let own: Vec<usize> = lines(listed.get().trace(), step).collect();
         let (changed_lines, deleted_lines) = own.split_at(commands.len().min(own.len()));
@@ -64,7 +65,7 @@ impl Document {
         })?;
         let is_edited = |line| changed_lines.contains(&line) || added_lines.contains(&line);
         if let Some(it) = refusals(&result.document.run).iter().find(|it| is_edited(it.line)) {
-            return Err(refused(it));
+            return Err(refused(it).into());
         }
         if commands.is_empty() && result.notices.is_empty() {
             let name = step.name(&self.run.get());
@@ -112,7 +113,7 @@ impl Document {
     }
 
     /// Replaces the tree with a single run.
-    pub(super) fn isolate(&mut self, script: Script) -> Result<(), String> {
+    pub(super) fn isolate(&mut self, script: Script) -> Result<(), Refusal> {
         let tree = if self.tree.is_begun() { BranchTree::begin } else { BranchTree::new };
         let whole = self.clone();
         self.apply(Edit::Replace(tree(script), Place::Trunk))?;
@@ -123,8 +124,8 @@ impl Document {
     /// `change` gets the shown run without the other branches, and so cannot affect them.
     pub(super) fn rearranged(
         &self,
-        change: &dyn Fn(&mut Document) -> Result<(), String>,
-    ) -> Result<Rearranged, String> {
+        change: &dyn Fn(&mut Document) -> Result<(), Refusal>,
+    ) -> Result<Rearranged, Refusal> {
         let (mut document, (script, notes)) = (self.clone(), Lifted::off(&self.run));
         document.isolate(script)?;
         change(&mut document)?;

@@ -22,8 +22,9 @@ use super::rearrange::Rearranged;
 use super::{Document, Edit};
 use crate::commands::what_if::WhatIf;
 use crate::trace::order;
-use crate::trace::preparation::{is_interrupted, result_of_work};
+use crate::trace::preparation::{LongWork, check_uninterrupted, result_of_work};
 use crate::trace::problems::refusals;
+use crate::trace::refusal::Refusal;
 use crate::trace::shared::SharedRun;
 pub(crate) use difference::{Difference, ReplayVerdict, latency};
 pub use open::OpenReplay;
@@ -71,7 +72,7 @@ impl PartialEq for Replayed {
 
 impl Document {
     /// The shown run as a premise changes it.
-    pub(crate) fn replayed(&self, premise: &WhatIf) -> Result<Replayed, String> {
+    pub(crate) fn replayed(&self, premise: &WhatIf) -> Result<Replayed, Refusal> {
         let mut alone = self.clone();
         alone.apply(Edit::Part)?;
         let result = alone.rearranged(&|next| {
@@ -93,15 +94,13 @@ impl Document {
         let both = runs.clone();
         let pair = async move |slicer: &Slicer| turns(&both, &is_left_out, slicer).await;
         let replayed = runs[1].get().script().clone();
-        let turns = result_of_work("pair", replayed, pair).unwrap_or_default();
+        let turns = result_of_work(LongWork::Pair, replayed, pair).unwrap_or_default();
         for (side, run) in runs.iter_mut().enumerate() {
             let end = turns.iter().map(|turn| turn.ends[side].time).max();
             *run = run.clone().known_to(end.unwrap_or(Time::ZERO));
         }
-        // Nobody reads this error, but the runs are incomplete and must not be compared.
-        if is_interrupted() {
-            return Err(String::new());
-        }
+        // The runs of an interrupted attempt are incomplete, and must not be compared.
+        check_uninterrupted()?;
         let titles = premise.titles(&script);
         Ok(Replayed { result, loses_text, premise: premise.clone(), runs, titles, turns })
     }

@@ -4,6 +4,7 @@
 use super::step_ids::StepId;
 use super::{Document, Edit};
 use crate::course::outline::{Outline, StepRole};
+use crate::trace::refusal::Refusal;
 
 /// Whether a script has an exercise. It is far cheaper than an outline.
 fn has_exercise(document: &Document) -> bool {
@@ -29,7 +30,7 @@ fn exercise_key<'a>(document: &Document, outline: &'a Outline, step: usize) -> E
 
 impl Document {
     /// Lets each solution begin with the first step that was part of it in an earlier state.
-    pub(super) fn keep_solutions(&mut self, old: &Document) -> Result<(), String> {
+    pub(super) fn keep_solutions(&mut self, old: &Document) -> Result<(), Refusal> {
         if !has_exercise(self) {
             return Ok(());
         }

@@ -11,6 +11,7 @@ use super::{
 use crate::course::results::Results;
 use crate::course::study::Reader;
 use crate::status::Remedy;
+use crate::trace::refusal::Refusal;
 
 /// A change of the session.
 #[derive(Clone, Debug)]
@@ -151,7 +152,7 @@ impl Action {
 }
 
 impl Session {
-    pub(super) fn apply(&mut self, action: Action) -> Result<(), String> {
+    pub(super) fn apply(&mut self, action: Action) -> Result<(), Refusal> {
         match action {
             Action::Now(input) => self.give_now(input)?,
             Action::InTurn(input) => self.give_in_turn(input)?,

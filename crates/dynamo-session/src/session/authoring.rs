@@ -15,6 +15,7 @@ use crate::document::file::extensible;
 use crate::document::unapplied::StepEdit;
 use crate::selection::tool::Tool;
 use crate::trace::order::Way;
+use crate::trace::refusal::Refusal;
 use crate::words;
 
 /// A notice has room for so many warnings.
@@ -76,7 +77,7 @@ impl Author {
 }
 
 impl Session {
-    pub(super) fn author(&mut self, action: Author) -> Result<(), String> {
+    pub(super) fn author(&mut self, action: Author) -> Result<(), Refusal> {
         match action {
             Author::Commands(index, commands) => self.replace_commands(index, &commands)?,
             Author::Type(index, edit) => self.type_in_step(index, edit),

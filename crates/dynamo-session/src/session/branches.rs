@@ -6,6 +6,7 @@ use dynamo_sim::history::Place;
 use super::Session;
 use crate::commands::what_if::WhatIf;
 use crate::document::Edit;
+use crate::trace::refusal::Refusal;
 use crate::words;
 
 /// A change of the branches, or of the runs that are shown.
@@ -32,7 +33,7 @@ pub enum Branching {
 }
 
 impl Session {
-    pub(super) fn branch(&mut self, action: Branching) -> Result<(), String> {
+    pub(super) fn branch(&mut self, action: Branching) -> Result<(), Refusal> {
         match action {
             Branching::Switch(place) => self.switch(place),
             Branching::Visit(place, moment) => {
@@ -74,7 +75,7 @@ impl Session {
         }
     }
 
-    fn rename(&mut self, index: usize, name: String) -> Result<(), String> {
+    fn rename(&mut self, index: usize, name: String) -> Result<(), Refusal> {
         let mut next = self.clone();
         next.checkpoint();
         next.document_mut().apply(Edit::Rename(index, name))?;
@@ -109,7 +110,7 @@ impl Session {
         }
     }
 
-    pub(super) fn vary(&mut self, premise: WhatIf) -> Result<(), String> {
+    pub(super) fn vary(&mut self, premise: WhatIf) -> Result<(), Refusal> {
         self.close_why();
         self.document_mut().apply(Edit::Vary(premise))
     }

@@ -16,11 +16,12 @@ use crate::document::{Document, Edit};
 use crate::selection::look::Look;
 use crate::selection::topic::Topic;
 use crate::trace::order::Turn;
+use crate::trace::refusal::Refusal;
 use crate::trace::stops::{self, Awaited, Stop};
 use crate::trace::{cluster, hold, order, problems};
 
 impl Session {
-    pub(super) fn act(&mut self, command: Command) -> Result<(), String> {
+    pub(super) fn act(&mut self, command: Command) -> Result<(), Refusal> {
         self.checkpoint();
         self.insert(command)?;
         self.parts.player.jump(self.playhead());
@@ -28,7 +29,7 @@ impl Session {
     }
 
     /// Starts a command at the playhead, unless it depends on something that is unfinished.
-    pub(super) fn submit(&mut self, command: Command) -> Result<(), String> {
+    pub(super) fn submit(&mut self, command: Command) -> Result<(), Refusal> {
         let is_join = matches!(command, Command::Membership { change: Change::Join(_), .. });
         let may_wait = self.player.stop().is_some() && (!is_join || self.document.is_lesson());
         if may_wait && cluster::depends_on_membership(&self.view(), &command) {
@@ -44,7 +45,7 @@ impl Session {
         Ok(())
     }
 
-    pub(super) fn submit_request(&mut self, mut request: OperationCommand) -> Result<(), String> {
+    pub(super) fn submit_request(&mut self, mut request: OperationCommand) -> Result<(), Refusal> {
         if self.document.is_lesson() {
             return self.submit(Command::Operation(request));
         }
@@ -74,7 +75,7 @@ impl Session {
     }
 
     /// Starts a one-click action.
-    pub(super) fn submit_preset(&mut self, preset: Preset) -> Result<(), String> {
+    pub(super) fn submit_preset(&mut self, preset: Preset) -> Result<(), Refusal> {
         match preset {
             Preset::CrashReplica | Preset::Partition => {}
             Preset::Conflict | Preset::Weight(..) => self.finish_step(),
@@ -105,7 +106,7 @@ impl Session {
     }
 
     /// Applies the changes of the settings form, which are undone as a whole.
-    pub(super) fn apply_settings(&mut self, commands: Vec<Command>) -> Result<(), String> {
+    pub(super) fn apply_settings(&mut self, commands: Vec<Command>) -> Result<(), Refusal> {
         self.checkpoint();
         self.without_undo(|session| {
             commands.into_iter().try_for_each(|command| session.submit(command))
@@ -113,7 +114,7 @@ impl Session {
     }
 
     /// Gives every node so many tokens.
-    pub(super) fn set_tokens(&mut self, tokens: u16) -> Result<(), String> {
+    pub(super) fn set_tokens(&mut self, tokens: u16) -> Result<(), Refusal> {
         if tokens > 1 || !self.document.can_rehash(&self.view().ring) {
             return self.submit_preset(Preset::Tokens(tokens));
         }
@@ -127,7 +128,7 @@ impl Session {
     }
 
     /// Starts stages of commands, which are undone as a whole.
-    pub(super) fn submit_all(&mut self, stages: Vec<Vec<Command>>) -> Result<(), String> {
+    pub(super) fn submit_all(&mut self, stages: Vec<Vec<Command>>) -> Result<(), Refusal> {
         self.checkpoint();
         let (mut stages, mut queue) = (stages.into_iter(), self.parts.player.take_stages());
         let first = stages.next().unwrap_or_default();
@@ -190,7 +191,7 @@ impl Session {
     }
 
     /// Goes to a free time between two steps, and returns the turns of the steps.
-    pub(super) fn make_room(&mut self, span: Duration) -> Result<Vec<Turn>, String> {
+    pub(super) fn make_room(&mut self, span: Duration) -> Result<Vec<Turn>, Refusal> {
         let now = self.playhead();
         let (free, turns) = self.rewrite(|it| it.make_room(now, span))?;
         self.parts.player.move_to(free);
@@ -202,7 +203,7 @@ impl Session {
         &mut self,
         turns: Vec<Turn>,
         old: &Document,
-    ) -> Result<(), String> {
+    ) -> Result<(), Refusal> {
         if turns.is_empty() {
             return Ok(());
         }
@@ -234,7 +235,7 @@ impl Session {
     }
 
     /// Gives the commands of one stage, and plays to their result.
-    fn start(&mut self, commands: Vec<Command>, queue: Stages) -> Result<(), String> {
+    fn start(&mut self, commands: Vec<Command>, queue: Stages) -> Result<(), Refusal> {
         let mut runs_freely = self.is_live() || self.player.is_free();
         let mut awaited = self.player.stop().map(|it| it.awaited.clone()).unwrap_or_default();
         let (mut request, mut plays) = (None, self.player.is_playing());
@@ -292,7 +293,7 @@ impl Session {
     }
 
     /// Adds a command at the current moment, and shows what it does at once.
-    fn insert(&mut self, command: Command) -> Result<(), String> {
+    fn insert(&mut self, command: Command) -> Result<(), Refusal> {
         let at = self.playhead();
         let before = self.clone();
         self.add(vec![(at, command.clone())])?;
@@ -322,7 +323,7 @@ impl Session {
     }
 
     /// Adds commands to the script, and reports later ones that they make impossible.
-    pub(super) fn add(&mut self, commands: Vec<(Moment, Command)>) -> Result<(), String> {
+    pub(super) fn add(&mut self, commands: Vec<(Moment, Command)>) -> Result<(), Refusal> {
         let old = self.document.run.clone();
         let edit = if self.is_adding() { Edit::Insert } else { Edit::Add };
         self.document_mut().apply(edit(commands))?;

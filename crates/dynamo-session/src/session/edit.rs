@@ -11,6 +11,7 @@ use crate::document::unapplied::StepEdit;
 use crate::selection::look::Look;
 use crate::selection::tool::Tool;
 use crate::trace::order::{self, Way};
+use crate::trace::refusal::Refusal;
 use crate::trace::stops;
 
 impl Session {
@@ -23,7 +24,7 @@ impl Session {
         &mut self,
         index: usize,
         commands: &[Command],
-    ) -> Result<(), String> {
+    ) -> Result<(), Refusal> {
         let listed = self.document.run.clone();
         if index >= listed.index().steps.all().len() || commands == self.step_commands(index) {
             return Ok(());

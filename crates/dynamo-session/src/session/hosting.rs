@@ -3,6 +3,7 @@
 use dynamo_sim::Moment;
 
 use super::{Interrupts, Jump, Session, UserInput};
+use crate::trace::refusal::Refusal;
 
 /// A change that the page around an embed, or a script, asks for.
 #[derive(Clone, Debug)]
@@ -26,7 +27,7 @@ impl Hosting {
 }
 
 impl Session {
-    pub(super) fn follow_host(&mut self, action: Hosting) -> Result<(), String> {
+    pub(super) fn follow_host(&mut self, action: Hosting) -> Result<(), Refusal> {
         match action {
             Hosting::Input(input) => self.enter_input(input)?,
             Hosting::Poster(moment) => self.pending.poster = Some(moment),

@@ -7,10 +7,12 @@ use dynamo_sim::Command;
 use dynamo_sim::script::OperationCommand;
 use dynamo_sim::trace::EventId;
 
-use super::{Action, Session};
+use super::Session;
 use crate::commands::merkle::MerkleStep;
 use crate::commands::plan::Plan;
 use crate::commands::presets::Preset;
+use crate::trace::preparation::check_uninterrupted;
+use crate::trace::refusal::Refusal;
 
 /// Something that adds commands to the run, and plays them to their result.
 #[derive(Clone, Debug)]
@@ -71,7 +73,7 @@ impl UserInput {
 }
 
 impl Session {
-    pub(super) fn give(&mut self, input: UserInput) -> Result<(), String> {
+    pub(super) fn give(&mut self, input: UserInput) -> Result<(), Refusal> {
         let branches = self.document.tree.branches().len();
         self.enter_input(input)?;
         let has_branched = self.document.tree.branches().len() > branches;
@@ -82,11 +84,10 @@ impl Session {
         Ok(())
     }
 
-    pub(super) fn enter_input(&mut self, input: UserInput) -> Result<(), String> {
-        if !input.has_own_time() && self.awaited().is_some() {
-            self.parts.notice = None;
-            self.pending.loading.postpone(Action::InTurn(input));
-            return Ok(());
+    pub(super) fn enter_input(&mut self, input: UserInput) -> Result<(), Refusal> {
+        if !input.has_own_time() {
+            self.reach_awaited();
+            check_uninterrupted()?;
         }
         self.interrupt_playback();
         self.pending.guess = None;

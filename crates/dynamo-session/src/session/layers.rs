@@ -188,7 +188,7 @@ impl Session {
         let latest = explained.unwrap_or(end_at).max(end_at);
         if self.document.run.is_unloaded(latest) {
             self.aim_at(latest);
-            return self.pending.loading.postpone(Action::Reopen(layers, Some(end_at)));
+            return self.pending.loading.reopen_later(layers, end_at);
         }
         if explained.is_some() {
             self.simulate_both_to(latest);

@@ -7,7 +7,7 @@ use dynamo_sim::Moment;
 use dynamo_sim::history::recorded::Recorded;
 use dynamo_sim::trace::EVENT_WORK;
 
-use super::{Action, Notice, Session};
+use super::{Action, Layers, Notice, Session};
 use crate::document::Document;
 use crate::trace::shared::SharedRun;
 
@@ -28,11 +28,18 @@ struct Job {
     parked_at: Moment,
     bookmark: Option<Moment>,
     recorded: Option<Recorded>,
-    /// The commands that were given meanwhile, and are meant for the bookmark.
-    waiting: Vec<Action>,
+    /// What a link or a reload opens at the bookmark.
+    reopening: Option<Reopening>,
 }
 
-// Actions cannot be compared, and every change makes a new value.
+/// Layers to open, and the moment to end at.
+#[derive(Clone, Debug)]
+struct Reopening {
+    layers: Box<Layers>,
+    end_at: Moment,
+}
+
+// Every change makes a new value.
 impl PartialEq for Job {
     fn eq(&self, other: &Self) -> bool {
         std::ptr::eq(self, other)
@@ -45,10 +52,10 @@ impl Loading {
         self.target(now).filter(|bookmark| run.is_unloaded(*bookmark))
     }
 
-    /// Lets a command wait for that moment.
-    pub(crate) fn postpone(&mut self, action: Action) {
+    /// Has layers opened once that moment has been simulated.
+    pub(crate) fn reopen_later(&mut self, layers: Box<Layers>, end_at: Moment) {
         if let Some(job) = &mut self.0 {
-            Rc::make_mut(job).waiting.push(action);
+            Rc::make_mut(job).reopening = Some(Reopening { layers, end_at });
         }
     }
 
@@ -57,21 +64,21 @@ impl Loading {
         self.0.take_if(|job| job.notice == notice);
     }
 
-    fn has_waiting_commands(&self) -> bool {
-        self.0.as_ref().is_some_and(|job| !job.waiting.is_empty())
+    fn has_layers_to_open(&self) -> bool {
+        self.0.as_ref().is_some_and(|job| job.reopening.is_some())
     }
 
-    /// The bookmark, unless the user has moved the playhead and no command waits.
+    /// The bookmark, unless the user has moved the playhead and no layer waits.
     fn target(&self, now: Moment) -> Option<Moment> {
-        self.0.as_ref().filter(|job| job.parked_at == now || self.has_waiting_commands())?.bookmark
+        self.0.as_ref().filter(|job| job.parked_at == now || self.has_layers_to_open())?.bookmark
     }
 
-    /// Once the bookmark has been simulated, returns it with the commands that have waited for it.
-    fn take_due(&mut self, run: &SharedRun, now: Moment) -> Option<(Moment, Vec<Action>)> {
+    /// Once the bookmark has been simulated, returns it with the layers that have waited for it.
+    fn take_due(&mut self, run: &SharedRun, now: Moment) -> Option<(Moment, Option<Reopening>)> {
         let bookmark = self.target(now).filter(|bookmark| !run.is_unloaded(*bookmark))?;
         let job = Rc::make_mut(self.0.as_mut()?);
         job.bookmark = None;
-        Some((bookmark, std::mem::take(&mut job.waiting)))
+        Some((bookmark, job.reopening.take()))
     }
 
     /// The recording to compare the finished run with.
@@ -83,7 +90,7 @@ impl Loading {
     fn notice(&self, document: &Document) -> Option<Notice> {
         let job = self.0.as_ref()?;
         let percent = document.partial_run().map_or(100, SharedRun::percent);
-        Some(Notice::of_progress(job.notice, self.has_waiting_commands(), percent))
+        Some(Notice::of_progress(job.notice, false, percent))
     }
 }
 
@@ -98,9 +105,9 @@ impl Session {
         self.awaited().is_some()
     }
 
-    /// Whether an action waits for the end of that work.
-    pub fn has_postponed_actions(&self) -> bool {
-        self.pending.loading.has_waiting_commands()
+    /// Whether a link or a reload has yet to open its layers at that moment.
+    pub(crate) fn has_layers_to_open(&self) -> bool {
+        self.pending.loading.has_layers_to_open()
     }
 
     pub(super) fn begin_loading(&mut self, bookmark: Option<Moment>, recorded: Option<Recorded>) {
@@ -111,7 +118,7 @@ impl Session {
             parked_at: self.playhead(),
             bookmark,
             recorded,
-            waiting: Vec::new(),
+            reopening: None,
         })));
     }
 
@@ -126,8 +133,8 @@ impl Session {
             return self.pause_at(moment);
         }
         self.parts.player.set_playing(false);
-        // A waiting command keeps the moment that it was given for.
-        if !self.pending.loading.has_waiting_commands() {
+        // A waiting layer keeps the moment that it is about.
+        if !self.pending.loading.has_layers_to_open() {
             self.begin_loading(Some(moment), self.pending.loading.recorded());
         }
     }
@@ -156,6 +163,7 @@ impl Session {
         }
     }
 
+    /// Simulates one more slice.
     pub(super) fn load_on(&mut self) {
         if !self.is_loading() {
             return;
@@ -164,6 +172,19 @@ impl Session {
         if let Some(run) = self.document.partial_run() {
             self.extend(run.clone().load_on(SLICE));
         }
+        self.apply_due(was_partial);
+    }
+
+    /// Goes to the awaited moment however long that takes, because a command is meant for it.
+    pub(super) fn reach_awaited(&mut self) {
+        let Some(moment) = self.awaited() else { return };
+        self.extend(self.document.run.clone().play_towards(moment.time, u64::MAX));
+        self.parts.notice = None;
+        self.apply_due(true);
+    }
+
+    /// Does what has waited for the part of the run that is simulated now.
+    fn apply_due(&mut self, was_partial: bool) {
         let due =
             self.pending.loading.take_due(&self.parts.document.run, self.parts.player.playhead());
         if let Some((bookmark, _)) = due {
@@ -175,9 +196,8 @@ impl Session {
         if self.document.partial_run().is_none() {
             self.pending.loading = Loading::default();
         }
-        // The commands come last, because they replace the run that has been loaded.
-        for action in due.into_iter().flat_map(|(_, waiting)| waiting) {
-            *self = self.reduce(action);
+        if let Some((_, Some(Reopening { layers, end_at }))) = due {
+            *self = self.reduce(Action::Reopen(layers, Some(end_at)));
         }
     }
 }

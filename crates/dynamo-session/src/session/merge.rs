@@ -12,6 +12,7 @@ use crate::commands::forms::PutOptions;
 use crate::commands::presets;
 use crate::merge::{Merging, put, reading};
 use crate::selection::topic::Topic;
+use crate::trace::refusal::Refusal;
 use crate::trace::shared::SharedRun;
 use crate::trace::stops;
 
@@ -44,14 +45,13 @@ pub(super) struct GetToMerge {
 }
 
 impl Session {
-    pub(super) fn merge(&mut self, action: Merge) -> Result<(), String> {
+    pub(super) fn merge(&mut self, action: Merge) -> Result<(), Refusal> {
         // The table hides the form, so a wrong field is reported before it opens.
         if let Merge::Begin(_) | Merge::Open(_) | Merge::Put = action
             && let Some(error) = &self.user.put_options.error
         {
-            return Err(format!(
-                "{error} Correct “W for put” under More options, and merge again."
-            ));
+            let advice = "Correct “W for put” under More options, and merge again.";
+            return Err(format!("{error} {advice}").into());
         }
         match action {
             Merge::Begin(get) => self.begin_merge(get)?,
@@ -90,7 +90,7 @@ impl Session {
         self.user.put_options.clone()
     }
 
-    fn begin_merge(&mut self, get: OperationCommand) -> Result<(), String> {
+    fn begin_merge(&mut self, get: OperationCommand) -> Result<(), Refusal> {
         self.require_shortcuts()?;
         self.go_to_turn();
         let (view, client) = (self.view(), get.request.client);
@@ -135,7 +135,7 @@ impl Session {
         }
     }
 
-    pub(super) fn create_conflict(&mut self, values: [Value; 2]) -> Result<(), String> {
+    pub(super) fn create_conflict(&mut self, values: [Value; 2]) -> Result<(), Refusal> {
         let Some((view, key)) = self.conflict_start() else { return Ok(()) };
         self.submit_all(presets::conflict(&view, &key, values.map(Some))?)
     }
@@ -155,7 +155,7 @@ impl Session {
     }
 
     /// Opens the table as the paper's cart would fill it, unless the user has begun to.
-    pub(super) fn open_union(&mut self, read: RequestId) -> Result<(), String> {
+    pub(super) fn open_union(&mut self, read: RequestId) -> Result<(), Refusal> {
         self.open_merge(read);
         let union = self.selection.merging.as_ref().and_then(Merging::union);
         union.map_or(Ok(()), |draft| self.merge(Merge::Choose(Rc::new(draft))))

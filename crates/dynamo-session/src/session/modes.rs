@@ -7,6 +7,7 @@ use crate::commands::merkle::{Experiment, MerkleStep, Pair};
 use crate::commands::presets::Preset;
 use crate::selection::topic::Topic;
 use crate::trace::order;
+use crate::trace::refusal::Refusal;
 use crate::trace::stops::Stop;
 
 impl Session {
@@ -23,7 +24,7 @@ impl Session {
         }
     }
 
-    pub(super) fn take_merkle_step(&mut self, step: MerkleStep) -> Result<(), String> {
+    pub(super) fn take_merkle_step(&mut self, step: MerkleStep) -> Result<(), Refusal> {
         self.require_shortcuts()?;
         self.finish_step();
         self.wait_for_repair();

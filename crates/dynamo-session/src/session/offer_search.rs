@@ -25,11 +25,7 @@ impl OfferSearch {
 
     /// Does a small part of the replays, and returns the offers after the last one.
     pub fn step(&mut self) -> Option<Vec<Choice>> {
-        if self.preparation.is_interrupted() {
-            self.preparation.step();
-            return None;
-        }
-        self.preparation.attempt(|| {
+        self.preparation.advance(|| {
             let mut offers = self.session.find_fault_replays(&self.question, &self.faults);
             offers.extend(self.session.find_replay(&self.question));
             offers

@@ -13,6 +13,7 @@
 
 use super::Session;
 use crate::document::activity::Activity;
+use crate::trace::refusal::Refusal;
 
 /// What the open activity offers. It changes when a point is earned, so ask the session each time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -85,7 +86,7 @@ impl Session {
     }
 
     /// Refuses a shortcut while it could be the solution of an exercise.
-    pub(super) fn require_shortcuts(&self) -> Result<(), String> {
+    pub(super) fn require_shortcuts(&self) -> Result<(), Refusal> {
         if self.offers().shortcuts {
             Ok(())
         } else {

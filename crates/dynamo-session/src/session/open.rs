@@ -28,6 +28,7 @@ use crate::tour::chapter::free_play;
 use crate::tour::examples::{Example, Staging};
 use crate::trace::index::key_or_first;
 use crate::trace::problems;
+use crate::trace::refusal::Refusal;
 
 /// A way to another document.
 #[derive(Clone, Debug)]
@@ -98,7 +99,7 @@ impl Session {
         }
     }
 
-    pub(super) fn navigate(&mut self, action: Navigate) -> Result<(), String> {
+    pub(super) fn navigate(&mut self, action: Navigate) -> Result<(), Refusal> {
         match action {
             Navigate::Open(saved) => self.show_run(*saved),
             Navigate::OpenLink(link) => {
@@ -297,7 +298,7 @@ impl Session {
         }
     }
 
-    pub(super) fn play_example(&mut self, example: Example) -> Result<(), String> {
+    pub(super) fn play_example(&mut self, example: Example) -> Result<(), Refusal> {
         let saved = example.script().parse::<Saved>().map_err(|it| it.to_string())?;
         self.selection_mut().tool.take_if(|tool| tool.is_gallery());
         self.open(saved, Activity::Example(example));

@@ -12,6 +12,7 @@ use crate::commands::message_faults::{commands, is_changeable};
 use crate::commands::plan::Plan;
 use crate::course::study::Study;
 use crate::trace::order;
+use crate::trace::refusal::Refusal;
 use crate::trace::stops::Stop;
 
 const ON_A_COPY: &str = "This demonstration runs on a copy. Undo returns to your document.";
@@ -34,7 +35,7 @@ impl Session {
 
     /// Plays a demonstration. It extends a plain run, but only a copy of a run with a text of the
     /// user's. Like an example, that copy is not stored until the user edits it.
-    pub(super) fn perform(&mut self, plan: &Plan) -> Result<(), String> {
+    pub(super) fn perform(&mut self, plan: &Plan) -> Result<(), Refusal> {
         self.close_why();
         self.skip_to_result();
         self.checkpoint();
@@ -53,7 +54,7 @@ impl Session {
     }
 
     /// Puts new keys one after the other: `first` if it is new, then `k1`, `k2` and so on.
-    pub(super) fn add_keys(&mut self, count: u16, first: Option<Key>) -> Result<(), String> {
+    pub(super) fn add_keys(&mut self, count: u16, first: Option<Key>) -> Result<(), Refusal> {
         self.finish_step();
         self.checkpoint();
         let old = self.document.clone();
@@ -73,7 +74,7 @@ impl Session {
     }
 
     /// Keeps all later commands, and plays from the message to the new result.
-    pub(super) fn what_if(&mut self, id: EventId, delay: Option<Duration>) -> Result<(), String> {
+    pub(super) fn what_if(&mut self, id: EventId, delay: Option<Duration>) -> Result<(), Refusal> {
         let now = self.playhead();
         let at = self.inject(id, delay.map_or(MessageFault::Lose, MessageFault::Delay))?;
         self.play_unfinished(now.max(Moment::at(at.time + delay.unwrap_or_default())));
@@ -81,7 +82,7 @@ impl Session {
     }
 
     /// Holds a message, and plays to the response of its request.
-    pub(super) fn hold(&mut self, id: EventId) -> Result<(), String> {
+    pub(super) fn hold(&mut self, id: EventId) -> Result<(), Refusal> {
         self.inject(id, hold::HOLD)?;
         // Its controls are on the ring.
         let selection = self.selection_mut();
@@ -92,7 +93,7 @@ impl Session {
     }
 
     /// Adds a fault and goes to its moment, which it returns.
-    fn inject(&mut self, id: EventId, fault: MessageFault) -> Result<Moment, String> {
+    fn inject(&mut self, id: EventId, fault: MessageFault) -> Result<Moment, Refusal> {
         let commands = {
             let run = self.pictured_run().get();
             let is_changeable = is_changeable(&run, id, fault == MessageFault::Lose);

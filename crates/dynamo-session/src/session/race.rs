@@ -11,6 +11,7 @@ use super::{Session, UserInput};
 use crate::document::Document;
 use crate::document::history::History;
 use crate::document::player::Player;
+use crate::trace::refusal::Refusal;
 
 /// A crash that has interrupted a request, and the state before it. Unlike a snapshot for Undo,
 /// that includes the later stages of the playing action.
@@ -44,7 +45,7 @@ impl Session {
     }
 
     /// Undoes the crash, and gives it again in its turn.
-    pub(super) fn avoid_race(&mut self) -> Result<(), String> {
+    pub(super) fn avoid_race(&mut self) -> Result<(), Refusal> {
         let Some(race) = self.pending.race.take() else { return Ok(()) };
         self.set_document(Document::clone(&race.document), race.player.clone());
         self.trail.history = race.history.clone();

@@ -9,10 +9,11 @@ use crate::course::lecture::script_until;
 use crate::document::Edit;
 use crate::status::recovery;
 use crate::trace::order;
+use crate::trace::refusal::Refusal;
 use crate::trace::stops::Stop;
 
 impl Session {
-    pub(super) fn recover(&mut self) -> Result<(), String> {
+    pub(super) fn recover(&mut self) -> Result<(), Refusal> {
         if !self.offers().remedies {
             return Err("Recover all is not available in a lesson or in the tour.".into());
         }

@@ -12,11 +12,12 @@ use crate::document::player::Habits;
 use crate::tour::chapter::Chapter;
 use crate::tour::staged;
 use crate::tour::suggestion::TourStep;
+use crate::trace::refusal::Refusal;
 use crate::trace::{hold, order};
 
 impl Session {
     /// Sets R and W, and puts with a held write. If it `reads`, a get overtakes that write.
-    pub(super) fn race(&mut self, quorum: u8, reads: bool) -> Result<(), String> {
+    pub(super) fn race(&mut self, quorum: u8, reads: bool) -> Result<(), Refusal> {
         let Some(key) = self.preset_key() else { return Ok(()) };
         let known = self.document.run.get().script().lines.len();
         let mut copy = self.clone();
@@ -41,7 +42,7 @@ impl Session {
 
     /// Repeats the chapter on conflicts under last write wins, and plays from the partition's end.
     /// Detours are left out, because they may have no conflict.
-    pub(super) fn replay_with_timestamps(&mut self) -> Result<(), String> {
+    pub(super) fn replay_with_timestamps(&mut self) -> Result<(), Refusal> {
         let mut copy = self.clone();
         copy.enter(Chapter::Conflicts);
         let (mut start, mut last) = (copy.playhead(), Vec::new());

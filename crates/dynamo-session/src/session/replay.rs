@@ -15,6 +15,7 @@ use crate::document::Edit;
 use crate::document::replay::{OpenReplay, Outcomes, ReplayVerdict, Replayed};
 use crate::selection::tool::Tool;
 use crate::trace::order::{self, Way};
+use crate::trace::refusal::Refusal;
 
 /// What a replay cannot do for the user.
 pub(crate) const VALUES_STAY: &str =
@@ -63,7 +64,7 @@ impl Session {
         self.document.fault_offers(question, named)
     }
 
-    pub(super) fn control_replay(&mut self, action: Replaying) -> Result<(), String> {
+    pub(super) fn control_replay(&mut self, action: Replaying) -> Result<(), Refusal> {
         match action {
             Replaying::Open(premise) => self.open_replay(premise)?,
             Replaying::Simulate => self.simulate_replay(),
@@ -111,7 +112,7 @@ impl Session {
         }
     }
 
-    pub(super) fn open_replay(&mut self, premise: WhatIf) -> Result<(), String> {
+    pub(super) fn open_replay(&mut self, premise: WhatIf) -> Result<(), Refusal> {
         self.require_shortcuts()?;
         // Traffic has no turns, so its two runs share a clock.
         if has_workload(self.document.run.get().script()) {
@@ -126,7 +127,7 @@ impl Session {
     }
 
     /// Shows both runs. If the premise is about a request, plays that again and says how it ends.
-    fn compare_traffic(&mut self, premise: WhatIf) -> Result<(), String> {
+    fn compare_traffic(&mut self, premise: WhatIf) -> Result<(), Refusal> {
         if premise.faults().is_empty() && !premise.differs_from(self.document.run.get().script()) {
             return Err("Your run has these settings already. Change one to compare.".into());
         }
@@ -159,7 +160,7 @@ impl Session {
         let Some(open) = self.pending.replay.take() else { return };
         match open.simulated(&self.document) {
             Ok(simulated) => self.pending.replay = Some(Rc::new(simulated)),
-            Err(why) => self.say(why, true),
+            Err(refusal) => self.report(&refusal),
         }
     }
 
@@ -174,7 +175,7 @@ impl Session {
     }
 
     /// Replaces the run with the variant beside it.
-    fn adopt_variant(&mut self) -> Result<(), String> {
+    fn adopt_variant(&mut self) -> Result<(), Refusal> {
         let Some(premise) = self.document.variant().cloned() else { return Ok(()) };
         self.require_shortcuts()?;
         self.close_why();
@@ -195,7 +196,7 @@ impl Session {
         Ok(())
     }
 
-    fn switch_last_write_wins(&mut self, is_on: bool) -> Result<(), String> {
+    fn switch_last_write_wins(&mut self, is_on: bool) -> Result<(), Refusal> {
         let script = self.document.run.get().script().clone();
         let premise = WhatIf::last_write_wins(is_on);
         if has_workload(&script) {
@@ -227,7 +228,7 @@ impl Session {
     }
 
     /// Replaces the run with its replay, at the same point of its story.
-    pub(super) fn replay_in_place(&mut self, premise: &WhatIf) -> Result<(), String> {
+    pub(super) fn replay_in_place(&mut self, premise: &WhatIf) -> Result<(), Refusal> {
         self.close_why();
         self.skip_to_result();
         let replayed = self.document.replayed(premise)?;
@@ -260,7 +261,7 @@ impl Session {
     }
 
     /// Opens the script again with other settings and the same times. A large run loads in slices.
-    fn reopen_with(&mut self, premise: &WhatIf) -> Result<(), String> {
+    fn reopen_with(&mut self, premise: &WhatIf) -> Result<(), Refusal> {
         self.close_why();
         let saved = self.autosave();
         let look = self.selection.look();

@@ -25,6 +25,8 @@ pub enum Select {
     Focus(Key),
     /// Puts a key in focus as it is typed, in any mode.
     Type(Key),
+    /// Returns the focus to the key that was on screen, and changes nothing else.
+    Refocus(Option<Key>),
     /// Shows what this client can reach.
     Client(ClientId),
     /// Changes the mode of the stage.
@@ -72,6 +74,7 @@ impl Session {
             Select::CloseWhy => self.close_why(),
             Select::Focus(key) => selection.follow(key),
             Select::Type(key) => selection.type_key(key),
+            Select::Refocus(key) => selection.focus = key,
             Select::Client(client) => selection.client = Some(client),
             Select::Mode(mode) => selection.show_mode(mode),
             Select::Topic(topic) => self.show_topic(topic),

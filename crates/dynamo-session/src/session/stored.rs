@@ -12,6 +12,7 @@ use crate::document::labels::Labelling;
 use crate::document::step_ids::StepId;
 use crate::document::unapplied::StepEdit;
 use crate::tour::prediction::StoredGuess;
+use crate::trace::refusal::Refusal;
 
 /// A change that follows from what is stored.
 #[derive(Clone, Debug)]
@@ -83,7 +84,7 @@ impl Stored {
 }
 
 impl Session {
-    pub(super) fn follow_storage(&mut self, action: Stored) -> Result<(), String> {
+    pub(super) fn follow_storage(&mut self, action: Stored) -> Result<(), Refusal> {
         match action {
             Stored::Open { saved, is_own } => self.open_stored(*saved, is_own),
             Stored::Resume { saved, is_own } => self.resume_stored(*saved, is_own),

@@ -15,6 +15,7 @@ use crate::tour::prediction::{Guess, Prediction, StoredGuess};
 use crate::tour::staged;
 use crate::tour::suggestion::{Suggestion, TourStep, suggest};
 use crate::trace::order::Way;
+use crate::trace::refusal::Refusal;
 use crate::trace::stops::Stop;
 
 /// A move within the tour.
@@ -39,7 +40,7 @@ pub enum Touring {
 }
 
 impl Session {
-    pub(super) fn tour(&mut self, action: Touring) -> Result<(), String> {
+    pub(super) fn tour(&mut self, action: Touring) -> Result<(), Refusal> {
         let is_watching = self.is_watching();
         self.interrupt_playback();
         match action {
@@ -136,12 +137,12 @@ impl Session {
         }
     }
 
-    pub(super) fn follow_suggestion(&mut self) -> Result<(), String> {
+    pub(super) fn follow_suggestion(&mut self) -> Result<(), Refusal> {
         self.follow_with(None)
     }
 
     /// Takes the next step. Without an answer, its prediction is skipped.
-    pub(super) fn follow_with(&mut self, answer: Option<usize>) -> Result<(), String> {
+    pub(super) fn follow_with(&mut self, answer: Option<usize>) -> Result<(), Refusal> {
         self.skip_to_result();
         let Some(suggestion) = self.suggestion() else { return Ok(()) };
         // Time may have been running freely, but a step ends at its result.
@@ -178,7 +179,7 @@ impl Session {
         self.pending.guess = Some(Rc::new(Guess { verdict, run: self.document.run.clone(), end }));
     }
 
-    fn take(&mut self, step: TourStep, chapter: Chapter) -> Result<(), String> {
+    fn take(&mut self, step: TourStep, chapter: Chapter) -> Result<(), Refusal> {
         match step {
             TourStep::Do(stages) => return self.give(UserInput::Stages(stages)),
             TourStep::Race => return self.race(1, false),
@@ -226,14 +227,14 @@ impl Session {
     fn enter_with(
         &mut self,
         chapter: Chapter,
-        step: fn(&mut Session) -> Result<(), String>,
-    ) -> Result<(), String> {
+        step: fn(&mut Session) -> Result<(), Refusal>,
+    ) -> Result<(), Refusal> {
         self.enter(chapter);
         self.skip_to_result();
         self.without_undo(step)
     }
 
-    fn time_out(&mut self) -> Result<(), String> {
+    fn time_out(&mut self) -> Result<(), Refusal> {
         let Some(key) = self.preset_key() else { return Ok(()) };
         self.give(UserInput::Stages(vec![staged::timeout(&self.view(), &key)]))
     }

@@ -12,6 +12,7 @@ use super::{Session, UserInput};
 use crate::document::Document;
 use crate::document::player::Speed;
 use crate::selection::Selection;
+use crate::trace::refusal::Refusal;
 use crate::trace::stops::Stop;
 
 const ARRIVED: &str = "That message is no longer in flight, so nothing was done to it.";
@@ -82,7 +83,7 @@ impl Session {
     }
 
     /// While earlier clicks wait, a command at the moment on screen would overtake them.
-    pub(super) fn give_now(&mut self, input: UserInput) -> Result<(), String> {
+    pub(super) fn give_now(&mut self, input: UserInput) -> Result<(), Refusal> {
         match self.rest().filter(|_| self.player.is_lagging()) {
             None => {
                 let race = self.race_of(&input);
@@ -95,7 +96,7 @@ impl Session {
         }
     }
 
-    pub(super) fn give_in_turn(&mut self, input: UserInput) -> Result<(), String> {
+    pub(super) fn give_in_turn(&mut self, input: UserInput) -> Result<(), Refusal> {
         let Some(view) = self.rest().map(|rest| rest.view().clone()) else {
             return self.give(input);
         };

@@ -92,11 +92,11 @@ impl Session {
 
     /// Completes a draft. Its confirmed causes are new steps, so the selected one is found again.
     fn confirm_story(&mut self) {
-        let Some(draft) = why::open(self.pictured_run(), &self.selection) else { return };
-        let WhySubject::Draft(question) = &draft.asked.subject else { return };
-        if let Some(asked) = &mut self.selection_mut().why {
-            asked.subject = WhySubject::Story(question.clone());
-        }
+        let draft = why::open(self.pictured_run(), &self.selection);
+        let Some(asked) = &mut self.selection_mut().why else { return };
+        let WhySubject::Draft(question) = &asked.subject else { return };
+        asked.subject = WhySubject::Story(question.clone());
+        let Some(draft) = draft else { return };
         let Some(story) = self.current_answer() else { return };
         let Some(selected) = draft.step() else { return };
         let index = story.steps().iter().rposition(|step| step.record == selected.record);

@@ -8,7 +8,7 @@ use dynamo_sim::sliced::Slicer;
 use dynamo_sim::trace::{EVENT_WORK, EventId};
 use dynamo_sim::{Command, Moment, Script, Time, TraceEvent};
 
-use crate::trace::preparation::{result_of_work, spend};
+use crate::trace::preparation::{LongWork, result_of_work, spend};
 use crate::trace::shared::SharedRun;
 use crate::trace::stops::{self, Awaited, LONGEST, Stop};
 
@@ -119,7 +119,7 @@ pub(crate) fn boundaries(run: &SharedRun) -> Vec<Moment> {
         }
         all
     };
-    result_of_work("boundaries", script, find).unwrap_or_default()
+    result_of_work(LongWork::Boundaries, script, find).unwrap_or_default()
 }
 
 /// The start of a step that an edit must keep behind the steps before it.

@@ -14,6 +14,8 @@ use dynamo_sim::Script;
 use dynamo_sim::sliced::{Slicer, Task};
 use dynamo_sim::trace::EVENT_WORK;
 
+use super::refusal::Refusal;
+
 /// The work of one attempt. It takes about twice as long as the response to a put.
 const SHARE: u64 = 10_000 * EVENT_WORK;
 /// The work between two pauses.
@@ -23,8 +25,23 @@ const MOST_ATTEMPTS: u32 = 40;
 
 type Value = Rc<dyn Any>;
 
-/// What a result is found by: the name of the work, and the script that it is about.
-type Key = (&'static str, Script);
+/// The kinds of work whose result a later attempt looks up.
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum LongWork {
+    /// Starts the nodes of a new run.
+    Begin,
+    /// Copies a run up to where a changed script parts from it.
+    Resume,
+    /// Finds the steps that wait for the results before them.
+    Boundaries,
+    /// Finds how long each later step has to wait after an edit.
+    Postpone,
+    /// Pairs the commands of a run with those of its replay.
+    Pair,
+}
+
+/// What a result is found by: the kind of work, and the script that it is about.
+type Key = (LongWork, Script);
 
 /// What the attempts at one action have done so far.
 #[derive(Default)]
@@ -62,14 +79,19 @@ pub(crate) fn is_interrupted() -> bool {
     ATTEMPT.with_borrow(|attempt| attempt.as_ref().is_some_and(Preparation::is_interrupted))
 }
 
+/// Ends a change early if the running attempt has been interrupted.
+pub(crate) fn check_uninterrupted() -> Result<(), Refusal> {
+    if is_interrupted() { Err(Refusal::Interrupted) } else { Ok(()) }
+}
+
 /// The result of work about a script, or `None` if the attempt has been interrupted.
 pub(crate) fn result_of_work<T: Clone + 'static>(
-    name: &'static str,
+    kind: LongWork,
     script: Script,
     work: impl AsyncFnOnce(&Slicer) -> T + 'static,
 ) -> Option<T> {
     let task = Task::new(async move |slicer| Rc::new(work(slicer).await) as Value);
-    result_of(Some((name, script)), task)?.downcast_ref().cloned()
+    result_of(Some((kind, script)), task)?.downcast_ref().cloned()
 }
 
 /// Does work that keeps its own result, as a run does. If the attempt is interrupted, the work is
@@ -91,8 +113,17 @@ fn result_of(key: Option<Key>, task: Task<'static, Value>) -> Option<Value> {
 }
 
 impl Preparation {
-    /// Makes an attempt. Returns `None` if it has been interrupted.
-    pub(crate) fn attempt<T>(&mut self, reduce: impl FnOnce() -> T) -> Option<T> {
+    /// Does a small part of the interrupted work, or else makes an attempt. Returns the result of
+    /// the first attempt that is not interrupted.
+    pub(crate) fn advance<T>(&mut self, reduce: impl FnOnce() -> T) -> Option<T> {
+        if self.is_interrupted() {
+            self.step();
+            return None;
+        }
+        self.attempt(reduce)
+    }
+
+    fn attempt<T>(&mut self, reduce: impl FnOnce() -> T) -> Option<T> {
         self.attempts += 1;
         self.limit = if self.attempts < MOST_ATTEMPTS { SPENT.get() + SHARE } else { u64::MAX };
         // Every earlier result is available again, in its order.
@@ -116,7 +147,7 @@ impl Preparation {
     }
 
     /// Does a small part of that work, and returns its result after the last one.
-    pub(crate) fn step(&mut self) -> Option<Value> {
+    fn step(&mut self) -> Option<Value> {
         let Poll::Ready(value) = self.unfinished.as_mut()?.task.step() else { return None };
         if let Some(key) = self.unfinished.take()?.key {
             self.handed_out.push((key, value.clone()));

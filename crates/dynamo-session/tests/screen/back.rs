@@ -43,7 +43,7 @@ impl Browser for History {
     }
 }
 
-/// Does what `web/src/adapters/history.rs` does.
+/// Does what `address/history.rs` does for one place.
 struct Page {
     session: Session,
     entries: Entries,

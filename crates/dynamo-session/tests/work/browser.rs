@@ -1,4 +1,4 @@
-//! A browser with a fake storage, whose tabs do what `Dispatch` and the adapters do.
+//! A browser with a fake storage, whose tabs do what the store and the adapters do.
 
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;

@@ -39,9 +39,18 @@ export function watchWork() {
     };
   }
 
+  // The page asks for each slice of long work with a message to itself.
+  let slicedAt = -Infinity;
+  const post = MessagePort.prototype.postMessage;
+  MessagePort.prototype.postMessage = function (message, ...rest) {
+    if (message === "slice") slicedAt = performance.now();
+    return post.call(this, message, ...rest);
+  };
+  const isSlicing = () => performance.now() - slicedAt < 60;
+
   const withFrames = () => [window, ...Array.from(window)].filter((frame) => frame.work);
   window.work = {
-    isPending: () => timers.size + frames.size + loads.size > 0 || document.readyState !== "complete" || document.querySelector(BUSY) !== null,
+    isPending: () => isSlicing() || timers.size + frames.size + loads.size > 0 || document.readyState !== "complete" || document.querySelector(BUSY) !== null,
     // Wasm memory never shrinks, so its size is its peak.
     memory: () => withFrames().flatMap((frame) => frame.bench.memories).reduce((sum, { buffer }) => sum + buffer.byteLength, 0),
     // Traffic would play forever, so playback is paused after some milliseconds of it.

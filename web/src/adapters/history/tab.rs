@@ -1,9 +1,12 @@
 //! The history of this tab, through the browser's API.
 
 use dynamo_session::address::entries::{Browser, Entry};
+use dynamo_session::address::history::Window;
+use dynamo_session::address::location::Location;
 use gloo_utils::window;
+use js_sys::Date;
 
-use crate::adapters::page_load;
+use crate::adapters::{address, page_load};
 use crate::platform::location::Form;
 use crate::platform::query::Query;
 
@@ -14,16 +17,29 @@ use crate::platform::query::Query;
 #[derive(Default)]
 pub(crate) struct Tab {
     /// The hash of the current place. Without one, an entry keeps the address that it has.
-    pub hash: Option<String>,
+    hash: Option<String>,
 }
 
-/// Whether the page has the history to itself. An iframe would add its entries to its host's.
-pub(crate) fn has_own_history() -> bool {
-    thread_local! {
-        /// Each frame of playback asks, and the answer never changes.
-        static IS_TOP: bool = window().top().is_ok_and(|top| top == Some(window()));
+impl Window for Tab {
+    fn location(&self) -> Location {
+        address::location()
     }
-    IS_TOP.with(|is_top| *is_top) && Query::current().form != Form::Embed
+
+    fn has_own_history(&self) -> bool {
+        thread_local! {
+            /// Each frame of playback asks, and the answer never changes.
+            static IS_TOP: bool = window().top().is_ok_and(|top| top == Some(window()));
+        }
+        IS_TOP.with(|is_top| *is_top) && Query::current().form != Form::Embed
+    }
+
+    fn now(&self) -> u64 {
+        Date::now() as u64
+    }
+
+    fn set_hash(&mut self, hash: Option<String>) {
+        self.hash = hash;
+    }
 }
 
 impl Browser for Tab {

@@ -2,6 +2,9 @@
 
 use dynamo_session::course::task::Practice;
 use dynamo_session::storage::homework::{Homework, Note};
+use dynamo_session::store::Remark;
+
+use crate::state::store::Dispatch;
 
 /// What the student has selected or typed so far.
 #[derive(Clone, PartialEq)]
@@ -27,13 +30,13 @@ impl Draft {
     }
 
     /// Changes the response to one part, and stores the draft.
-    pub(crate) fn set(&mut self, homework: &mut Homework, part: usize, response: String) {
+    pub(crate) fn set(&mut self, dispatch: &Dispatch, part: usize, response: String) {
         self.responses[part] = response;
-        homework.keep_note(Note::Problem, self.task, &self.responses.join("\n"));
+        dispatch.send(Remark::Entered(Note::Problem, self.task, self.responses.join("\n")));
     }
 
     /// Removes it from storage, once the results have the answer.
-    pub(crate) fn forget(&self, homework: &mut Homework) {
-        homework.keep_note(Note::Problem, self.task, "");
+    pub(crate) fn forget(&self, dispatch: &Dispatch) {
+        dispatch.send(Remark::Entered(Note::Problem, self.task, String::new()));
     }
 }

@@ -3,8 +3,9 @@
 use std::rc::Rc;
 
 use dynamo_session::selection::tool::Tool;
-use dynamo_session::session::{Action, Navigate, Select, Session};
+use dynamo_session::session::{Select, Session};
 use dynamo_session::shown::Shown;
+use dynamo_session::store::HostCall;
 use yew::prelude::*;
 
 use super::fit::is_exercise;
@@ -19,7 +20,6 @@ use crate::panels::cluster::{self, ClusterProps, Part};
 use crate::panels::exercise;
 use crate::panels::modes::{ModeControls, Modes, Place};
 use crate::panels::write::{Row, Write};
-use crate::platform::location::hash;
 use crate::state::store::Dispatch;
 
 /// Whether More is open.
@@ -117,9 +117,5 @@ pub(crate) fn quiet_button(text: &str, onclick: Callback<MouseEvent>) -> Html {
 /// Returns to what the address opens.
 pub(crate) fn reset(dispatch: &Dispatch) -> Callback<MouseEvent> {
     let dispatch = dispatch.clone();
-    Callback::from(move |_| {
-        let opening = address::asked(&hash()).unwrap_or(Action::Navigate(Navigate::Reset));
-        let opened = dispatch.session().reduce(opening);
-        dispatch.replace(address::with_embed_options(opened, &hash()));
-    })
+    Callback::from(move |_| _ = dispatch.send(HostCall::Reopen(Box::new(address::location()))))
 }

@@ -5,8 +5,8 @@ use std::cell::RefCell;
 use dynamo_session::address::options;
 use dynamo_session::course::study::Reader;
 use dynamo_session::selection::topic::Topic;
-use dynamo_session::session::{Action, Playback, Select, Session};
-use dynamo_session::shown::cover;
+use dynamo_session::session::{Action, Playback, Select};
+use dynamo_session::store::{HostCall, Message};
 use dynamo_sim::history::link::Link;
 use gloo_utils::{document, window};
 use wasm_bindgen::prelude::*;
@@ -49,7 +49,7 @@ fn set(
     mode: &RefCell<Option<Topic>>,
     asked: &JsValue,
 ) {
-    dispatch.catch_up();
+    dispatch.send(Message::Finish);
     let follow = |name: &str, expected: &str, apply: &dyn Fn(JsValue) -> Option<()>| {
         let value = field(asked, name);
         if !value.is_undefined() && !value.is_null() && apply(value).is_none() {
@@ -135,25 +135,21 @@ fn wanted_height(embed: &HtmlElement) -> i32 {
 /// moment is shown.
 #[hook]
 pub(crate) fn use_printing(dispatch: &Dispatch, is_unplayed: bool) -> bool {
-    let on_screen = use_mut_ref(|| None::<std::rc::Rc<Session>>);
-    let is_printing = on_screen.borrow().is_some();
     use_window_event("beforeprint", {
-        let (dispatch, on_screen) = (dispatch.clone(), on_screen.clone());
+        let dispatch = dispatch.clone();
         move |_| {
             if is_unplayed {
-                let session = dispatch.session();
-                dispatch.replace(cover::of_session(&session));
-                on_screen.replace(Some(session));
+                dispatch.send(HostCall::BeginPrinting);
                 // The browser prints before any task or microtask runs.
                 scheduler::flush();
             }
         }
     });
-    let dispatch = dispatch.clone();
-    use_window_event("afterprint", move |_| {
-        on_screen.take().into_iter().for_each(|session| dispatch.replace(Session::clone(&session)));
+    use_window_event("afterprint", {
+        let dispatch = dispatch.clone();
+        move |_| _ = dispatch.send(HostCall::EndPrinting)
     });
-    is_printing
+    dispatch.is_printing()
 }
 
 /// Gives the keyboard back to the page around this one.

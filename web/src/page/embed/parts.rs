@@ -14,6 +14,7 @@ use super::layout::{Layout, Situation, Subject};
 use super::open_link::OpenLink;
 use super::remote::Remote;
 use crate::kit::anchored::Anchored;
+use crate::kit::lock::for_command;
 use crate::kit::tag;
 use crate::lesson::feedback::feedback;
 use crate::lesson::problem;
@@ -54,7 +55,7 @@ impl Drawing<'_> {
                 <>
                     { self.stage_switch(switch) }
                     if surface.commands && session.can_undo() {
-                        { quiet_button("Undo", self.dispatch.callback(Action::Undo)) }
+                        { for_command(quiet_button("Undo", self.dispatch.callback(Action::Undo))) }
                     }
                     if surface.chosen.is_some() { { quiet_button("Reset", reset(self.dispatch)) } }
                     if !head::has_points_at_stake(session, self.credit) {

@@ -3,10 +3,11 @@
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
-use dynamo_session::host::figure::{self, ScriptError};
-use dynamo_session::host::queue::{Next, Queue};
+use dynamo_session::host::figure::ScriptError;
+use dynamo_session::host::queue::Queue;
 use dynamo_session::host::{self, Reported};
 use dynamo_session::session::{Jump, Playback};
+use dynamo_session::store::{HostCall, Message, QueueStep, Reply};
 use gloo_timers::callback::Timeout;
 use js_sys::Array;
 use wasm_bindgen::JsValue;
@@ -116,7 +117,7 @@ impl Remote {
     /// Resumes the queue, or else plays the run.
     pub(crate) fn play(&self) {
         if self.queue.borrow().is_empty() {
-            self.dispatch.replace(figure::play(&self.dispatch.session()));
+            self.dispatch.send(HostCall::Play);
         } else {
             self.queue.borrow_mut().resume();
             self.embed.force_update();
@@ -155,7 +156,7 @@ impl Remote {
 
     fn receive(&self, message: &JsValue) {
         // What the reader has asked for comes first.
-        self.dispatch.catch_up();
+        self.dispatch.send(Message::Finish);
         match field(message, "subject").as_string().as_deref() {
             Some("dynamo.act") => self.act(&field(message, "line").as_string().unwrap_or_default()),
             Some("dynamo.queue") => self.enqueue(field(message, "id"), &field(message, "lines")),
@@ -170,12 +171,9 @@ impl Remote {
     }
 
     fn act(&self, line: &str) {
-        match host::act(&self.dispatch.session(), line) {
-            Ok(next) => {
-                self.is_acting.set(next.player.is_playing());
-                self.dispatch.replace(next);
-            }
-            Err(reason) => replies::error(&reason, Some(line)),
+        match self.dispatch.send(HostCall::Act(line.into())) {
+            Reply::Rejected(reason) => replies::error(&reason, Some(line)),
+            _ => self.is_acting.set(self.dispatch.session().player.is_playing()),
         }
     }
 
@@ -213,7 +211,7 @@ impl Remote {
         self.is_interrupted.set(false);
         let session = address::embedded();
         self.reported.replace(Reported::at(&session));
-        self.dispatch.replace(session);
+        self.dispatch.send(HostCall::Restart(Box::new(session)));
     }
 
     fn abort(&self) {
@@ -239,12 +237,12 @@ impl Remote {
         loop {
             let session = self.dispatch.session();
             self.reported.borrow_mut().advance(&session).iter().for_each(replies::result);
-            let Some(next) = self.queue.borrow_mut().advance(&session, is_visible) else { return };
-            match next {
-                Next::Show(next) => self.dispatch.replace(*next),
-                Next::Read => self.wait_for_reader(),
-                Next::Switched => self.embed.force_update(),
-                Next::Settle(outcome) => {
+            let step = self.dispatch.advance_queue(&mut self.queue.borrow_mut(), is_visible);
+            match step {
+                None => return,
+                Some(QueueStep::Changed) => self.embed.force_update(),
+                Some(QueueStep::Read) => self.wait_for_reader(),
+                Some(QueueStep::Settle(outcome)) => {
                     replies::settled(self.ids.shift(), outcome);
                     self.embed.force_update();
                 }

@@ -21,10 +21,10 @@ use crate::page::ring::RingArea;
 use crate::panels::selected::selection_bar;
 use crate::panels::status::{Place, StatusPanel};
 use crate::panels::totals::Totals;
-use crate::state::dialogs::Open;
 use crate::state::store::Dispatch;
 use crate::state::surface::Surface;
 use crate::views::Views;
+use dynamo_session::store::dialogs::Open;
 
 /// What the parts are drawn from.
 pub(crate) struct Drawing<'a> {

@@ -7,8 +7,8 @@ use crate::kit::dialog::Dialog;
 use crate::kit::hooks::use_window_event;
 use crate::kit::tag;
 use crate::platform::progress;
-use crate::state::dialogs::Open;
 use crate::state::store::Dispatch;
+use dynamo_session::store::dialogs::Open;
 
 const ERASED: &str = "This deletes the scores, answers and finished chapters of everyone who has used this site in this browser, and cannot be undone. Your own documents stay, and so does the count of attempts.";
 const NOT_ERASED: &str = "It cannot reach work in an embed on another site. To delete that, open the course page in a new tab, and choose Delete beside the attempt.";

@@ -1,9 +1,8 @@
 //! "Your work": the list of the user's documents.
 
-use dynamo_session::session::{Author, Navigate, Session};
+use dynamo_session::session::Navigate;
 use dynamo_session::storage::library::{DocumentKind, DocumentStatus, Listed};
-use dynamo_session::storage::workspace::Workspace;
-use dynamo_session::trace::shared::without_waiting;
+use dynamo_session::store::WorkChange;
 use dynamo_sim::english;
 use yew::prelude::*;
 
@@ -12,7 +11,6 @@ use crate::kit::anchored::Anchored;
 use crate::kit::hooks::use_window_event;
 use crate::kit::tag;
 use crate::platform::{date, presentation, storage};
-use crate::state::dialogs::Open;
 use crate::state::store::{Dispatch, use_dispatch};
 use crate::words::{OPEN_A_FILE, SAVE_AS_A_FILE};
 
@@ -70,14 +68,10 @@ fn untitled_runs(mut runs: Vec<Listed>, dispatch: &Dispatch) -> Html {
     let unstored = count(DocumentStatus::Unstored);
     let cleared = count(DocumentStatus::Cleared);
     runs.retain(|run| run.status != DocumentStatus::Cleared);
-    let button = |name: &'static str, then: fn(&mut Workspace, &Session) -> Session| {
+    let button = |name: &'static str, change: fn() -> WorkChange| {
         let dispatch = dispatch.clone();
-        let onclick = move |_| dispatch.change(&then);
+        let onclick = move |_| _ = dispatch.send(change());
         html! { <button type="button" class="button" aria-describedby="work-untitled" {onclick}>{ name }</button> }
-    };
-    let restore = |workspace: &mut Workspace, session: &Session| {
-        workspace.restore_untitled();
-        session.clone()
     };
     html! {
         <section class="work-untitled">
@@ -87,7 +81,7 @@ fn untitled_runs(mut runs: Vec<Listed>, dispatch: &Dispatch) -> Html {
                     { tag::hint("To name one, open it and choose Share, Edit steps.") }
                 </div>
                 if stored > 0 {
-                    { button(if unstored > 0 { "Delete the stored ones" } else { "Delete all" }, Workspace::clear_untitled) }
+                    { button(if unstored > 0 { "Delete the stored ones" } else { "Delete all" }, || WorkChange::ClearUntitled) }
                 }
             </div>
             if cleared > 0 {
@@ -96,7 +90,7 @@ fn untitled_runs(mut runs: Vec<Listed>, dispatch: &Dispatch) -> Html {
                         <b>{ english::counted(cleared, "untitled run") }</b>
                         { tag::hint("Deleted") }
                     </div>
-                    <div class="work-actions">{ button("Undo", restore) }</div>
+                    <div class="work-actions">{ button("Undo", || WorkChange::RestoreUntitled) }</div>
                 </div>
             }
             <Rows rows={runs} />
@@ -134,19 +128,15 @@ fn Rows(RowsProps { rows }: &RowsProps) -> Html {
 }
 
 fn open_draft(dispatch: &Dispatch, Listed { id, .. }: &Listed) {
-    dispatch.change(&|workspace, session| workspace.open_draft(session, id));
-    let is_of_steps = dispatch.workspace().is_draft_of_steps(&dispatch.session());
-    dispatch.open_dialog(if is_of_steps { Open::Markdown } else { Open::Text });
+    dispatch.send(WorkChange::OpenDraft(id.clone()));
 }
 
 fn open(dispatch: &Dispatch, Listed { id, .. }: &Listed) {
-    dispatch.change(&|workspace, session| {
-        without_waiting(|| workspace.open(session, id).reduce(Author::ShowQuestions))
-    });
+    dispatch.send(WorkChange::Open(id.clone()));
 }
 
 fn present(dispatch: &Dispatch, Listed { id, .. }: &Listed) {
-    dispatch.change(&|workspace, session| workspace.present(session, id));
+    dispatch.send(WorkChange::Present(id.clone()));
     // If it cannot be read, the list stays open.
     if dispatch.session().selection.tool.is_none() {
         presentation::set(true);
@@ -158,12 +148,9 @@ fn save(dispatch: &Dispatch, Listed { entry, .. }: &Listed) {
 }
 
 fn delete_or_restore(dispatch: &Dispatch, Listed { id, status, .. }: &Listed) {
-    dispatch.change(&|workspace, session| {
-        if *status != DocumentStatus::Deleted {
-            return workspace.delete(session, id);
-        }
-        workspace.restore(id);
-        session.clone()
+    dispatch.send(match status {
+        DocumentStatus::Deleted => WorkChange::Restore(id.clone()),
+        _ => WorkChange::Delete(id.clone()),
     });
 }
 

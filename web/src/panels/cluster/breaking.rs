@@ -20,6 +20,7 @@ use super::new_cluster::NewCluster;
 use super::offer::{Offer, Press};
 use super::{ClusterProps, Part, group};
 use crate::kit::hooks::{find, focus_first};
+use crate::kit::lock::for_command;
 use crate::kit::pane::reveal_start;
 use crate::kit::tag;
 use crate::panels::bar::FaultButton;
@@ -157,9 +158,9 @@ impl Traffic {
         let is_on = self.running.is_some();
         let other = if is_on { Workload::off() } else { self.next };
         let onclick = dispatch.callback::<MouseEvent>(Action::in_turn(Command::Workload(other)));
-        html! {
+        for_command(html! {
             <button type="button" class="button" role="switch" aria-checked={is_on.to_string()} title="Steady gets and puts" {onclick}>{ "Traffic" }</button>
-        }
+        })
     }
 }
 

@@ -9,8 +9,8 @@ use crate::kit::dialog::Dialog;
 use crate::kit::fields::NumberChoice;
 use crate::kit::tag;
 use crate::kit::text::length;
-use crate::state::dialogs::Open;
 use crate::state::store::{Dispatch, use_dispatch};
+use dynamo_session::store::dialogs::Open;
 
 /// The size that free play begins with, and the others that are offered.
 const USUAL: u16 = 5;
@@ -115,9 +115,9 @@ fn several_data_centres(
     );
     html! {
         <>
-            <NumberChoice label="Nodes in each" about="Nodes in each data centre"
+            <NumberChoice is_in_form=true label="Nodes in each" about="Nodes in each data centre"
                 now={centres.nodes} most={MOST_NODES} on_choose={choose_nodes} />
-            <NumberChoice label="Replicas in each" about="Replicas in each data centre"
+            <NumberChoice is_in_form=true label="Replicas in each" about="Replicas in each data centre"
                 now={centres.replicas} most={MOST_REPLICAS.min(centres.nodes)} on_choose={choose_replicas} />
             { tag::button("button is-main", name, start(dispatch, Navigate::NewDataCentres(centres))) }
             { tag::hint(about) }

@@ -9,6 +9,7 @@ use dynamo_session::shown::Shown;
 use dynamo_sim::Command;
 use yew::prelude::*;
 
+use crate::kit::lock::for_command;
 use crate::panels::merge::CreateConflict;
 use crate::state::store::Dispatch;
 
@@ -68,9 +69,9 @@ impl Offer {
         };
         let label = (self.name != self.text).then(|| self.name.clone());
         let class = if self.is_main && obstacle.is_none() { "button is-main" } else { "button" };
-        html! {
+        for_command(html! {
             <button type="button" {class} aria-label={label.clone()} aria-disabled={obstacle.as_ref().map(|_| "true")}
                 title={obstacle.or(label)} onclick={dispatch.callback::<MouseEvent>(action)}>{ &self.text }</button>
-        }
+        })
     }
 }

@@ -16,6 +16,7 @@ use yew::prelude::*;
 
 use super::group;
 use crate::kit::fields::{NumberChoice, switch};
+use crate::kit::lock::for_command;
 use crate::kit::tag;
 use crate::parts::quorum_mode::QuorumMode;
 use crate::state::store::Dispatch;
@@ -77,7 +78,7 @@ impl Settings {
                 { self.numbers(dispatch) }
                 <div class="switches">
                     { self.mode.html(dispatch) }
-                    if let Some(is_on) = self.is_lww { { switch("Last write wins", is_on, lww) } }
+                    if let Some(is_on) = self.is_lww { { for_command(switch("Last write wins", is_on, lww)) } }
                 </div>
                 if self.lacks_handoff { { tag::hint("A sloppy quorum needs hinted handoff, which is off.") } }
                 { offer }

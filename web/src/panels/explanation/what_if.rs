@@ -13,14 +13,14 @@ use dynamo_session::trace::asked;
 use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
-use crate::kit::slices::work_for_slice;
+use crate::kit::slices::{Job, Then};
 use crate::kit::tag;
 use crate::parts::choices::Choices;
 use crate::state::store::{Dispatch, use_dispatch};
 use crate::state::surface::Surface;
 
 /// Replays wait for so many milliseconds, so that the answer is painted first.
-pub(crate) const REPLAY_DELAY: u32 = 100;
+const REPLAY_DELAY: u32 = 100;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct WhatIfMenuProps {
@@ -44,35 +44,27 @@ fn use_offers<T: PartialEq + 'static>(
     let session = dispatch.session();
     use_effect_with(wanted, move |wanted| {
         setter.set(Vec::new());
-        let timer = Rc::new(Cell::new(None));
-        if let Some((question, faults, _)) = wanted {
+        let job = Rc::new(Cell::new(None));
+        let timer = wanted.as_ref().map(|(question, faults, _)| {
             let search = OfferSearch::new(session, question.clone(), faults.clone());
-            search_after(REPLAY_DELAY, search, setter, timer.clone());
-        }
-        move || drop(timer.take())
+            let job = job.clone();
+            Timeout::new(REPLAY_DELAY, move || job.set(Some(start(search, setter))))
+        });
+        move || drop((timer, job))
     });
     offers
 }
 
-/// Does a slice of the search after so many milliseconds, and further ones until it ends.
-fn search_after(
-    delay: u32,
-    mut search: OfferSearch,
-    setter: UseStateSetter<Vec<Choice>>,
-    timer: Rc<Cell<Option<Timeout>>>,
-) {
-    let next_timer = timer.clone();
-    timer.set(Some(Timeout::new(delay, move || {
-        let mut found = None;
-        work_for_slice(&mut || {
-            found = search.step();
-            !search.is_attempt_next()
-        });
-        match found {
-            Some(offers) => setter.set(offers),
-            None => search_after(0, search, setter, next_timer),
+fn start(mut search: OfferSearch, setter: UseStateSetter<Vec<Choice>>) -> Job {
+    let step = move || match search.step() {
+        Some(offers) => {
+            setter.set(offers);
+            Then::Stop
         }
-    })));
+        None if search.is_attempt_next() => Then::Yield,
+        None => Then::Continue,
+    };
+    Job::start(step, || ())
 }
 
 #[component]
@@ -98,7 +90,7 @@ pub(crate) fn WhatIfMenu(
     }
     let buttons = offers.iter().map(|choice| {
         let onclick = dispatch.callback::<MouseEvent>(Replaying::Open(choice.premise.clone()));
-        tag::button("button is-small is-main", &choice.clause, onclick)
+        tag::command_button("button is-small is-main", &choice.clause, onclick)
     });
     html! {
         <section class="replays" aria-label="What if…">

@@ -204,7 +204,7 @@ pub(crate) fn faults(shown: &Shown, dispatch: &Dispatch, id: EventId, name: &Mes
     html! {
         if !actions.is_empty() {
             <div class="actions what-if" role="group" aria-label="Change what happens to this message">
-                { for actions.into_iter().map(|(label, action)| tag::button("button", label, dispatch.callback::<MouseEvent>(action))) }
+                { for actions.into_iter().map(|(label, action)| tag::command_button("button", label, dispatch.callback::<MouseEvent>(action))) }
             </div>
         }
     }
@@ -227,7 +227,7 @@ fn acts(shown: &Shown, dispatch: &Dispatch, id: EventId, name: &MessageName) -> 
         let dispatch = dispatch.clone();
         let command = Command::Message(message, change);
         let onclick = Callback::from(move |_| dispatch.dispatch(Action::now(command.clone())));
-        tag::button("button is-small", label, onclick)
+        tag::command_button("button is-small", label, onclick)
     };
     html! {
         <div class="actions">

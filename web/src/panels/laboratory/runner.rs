@@ -7,17 +7,18 @@ use std::rc::{Rc, Weak};
 use dynamo_core::wire;
 use dynamo_lab::study::{Batch, Sweep};
 use gloo_events::{EventListener, EventListenerOptions};
-use gloo_timers::callback::Interval;
 use gloo_utils::{document, window};
 use js_sys::{Array, Date, Uint8Array};
 use wasm_bindgen::prelude::*;
 use web_sys::{MessageEvent, Worker};
 use yew::prelude::*;
 
+use crate::kit::slices::{Job, Then};
+
 /// Events between two looks at the clock.
 const SLICE_EVENTS: u32 = 4_000;
-/// How long a time slice blocks the main thread, and about how long a batch should take.
-const SLICE_MS: f64 = 40.0;
+/// About how long a batch should take, in milliseconds.
+const BATCH_MS: f64 = 40.0;
 /// Drawing competes with the runs for the same cores.
 const REDRAW_MS: f64 = 250.0;
 /// With a second batch in its queue, a worker never waits for the main thread.
@@ -51,7 +52,7 @@ struct Runner {
     on_progress: Callback<bool>,
     drawn_at: f64,
     threads: Vec<Thread>,
-    slices: Option<Interval>,
+    slices: Option<Job>,
     /// The first run that no worker has been given.
     next: u64,
     /// Batches that wait for an earlier one.
@@ -142,7 +143,7 @@ impl Runner {
     fn receive(&mut self, index: usize, event: &Event) -> Option<()> {
         let bytes: Uint8Array = event.dyn_ref::<MessageEvent>()?.data().dyn_into().ok()?;
         let (thread, now) = (&mut self.threads[index], Date::now());
-        thread.size = match (now - thread.heard_at) / SLICE_MS {
+        thread.size = match (now - thread.heard_at) / BATCH_MS {
             ..1.0 => thread.size.saturating_mul(2),
             4.0.. => thread.size.div_ceil(2),
             _ => thread.size,
@@ -157,14 +158,16 @@ impl Runner {
     /// a worker, it panics here again, where the page can report it.
     fn fall_back(&mut self, this: Weak<RefCell<Runner>>) {
         self.threads.clear();
-        self.slices = Some(Interval::new(0, move || update(&this, Runner::slice)));
-    }
-
-    fn slice(&mut self) {
-        let (mut study, end) = (self.study.borrow_mut(), Date::now() + SLICE_MS);
-        while study.seeds() < self.seeds && Date::now() < end {
-            study.step(SLICE_EVENTS, self.seeds);
-        }
+        let (study, seeds) = (self.study.clone(), self.seeds);
+        let step = move || {
+            let mut study = study.borrow_mut();
+            if study.seeds() >= seeds {
+                return Then::Stop;
+            }
+            study.step(SLICE_EVENTS, seeds);
+            Then::Continue
+        };
+        self.slices = Some(Job::start(step, move || update(&this, |_| ())));
     }
 }
 

@@ -9,9 +9,10 @@ use yew::prelude::*;
 
 use crate::kit::dialog::Dialog;
 use crate::kit::fields::{Field, on_submit, on_type};
-use crate::state::dialogs::{Open, Proposal};
+use crate::kit::lock::for_command;
 use crate::state::store::{Dispatch, use_dispatch};
 use crate::words::CREATE_A_CONFLICT;
+use dynamo_session::store::dialogs::{DialogChange, Open, Proposal};
 
 /// The props of [`CreateConflict`].
 #[derive(PartialEq, Properties)]
@@ -25,12 +26,15 @@ pub(crate) struct CreateConflictProps {
 pub(crate) fn CreateConflict(props: &CreateConflictProps) -> Html {
     let dispatch = use_dispatch();
     let onclick = move |_: MouseEvent| propose(&dispatch);
-    html! {
+    for_command(html! {
         <button type="button" class={classes!("button", props.is_main.then_some("is-main"))} aria-label={CREATE_A_CONFLICT} title={CREATE_A_CONFLICT} {onclick}>{ "Conflict" }</button>
-    }
+    })
 }
 
 fn propose(dispatch: &Dispatch) {
+    if dispatch.refuse_if_busy() {
+        return;
+    }
     let Some((view, key)) = dispatch.session().conflict_start() else { return };
     // If no conflict can arise, nobody should have to type first.
     if let Err(why) = Preset::Conflict.stages(&view, &key) {
@@ -65,7 +69,7 @@ pub(crate) fn ConflictDialog(
         let oninput = on_type(move |text| {
             let mut both = dispatch.dialogs().conflict_values(&proposal);
             both[side] = text;
-            dispatch.dialogs().edit_conflict(&proposal, both);
+            dispatch.send(DialogChange::EditConflict(proposal.clone(), both));
             render.force_update();
         });
         let error = values[side].as_ref().err().map(String::as_str);
@@ -76,7 +80,7 @@ pub(crate) fn ConflictDialog(
     let fields = [field(0, "side-1", "One client puts"), field(1, "side-2", "The other puts")];
     let onsubmit = on_submit(move || {
         if let [Ok(one), Ok(other)] = values.clone() {
-            dispatch.dialogs().forget_conflict();
+            dispatch.send(DialogChange::ConflictDraft(String::new()));
             dispatch.close_dialog();
             dispatch.dispatch(Action::InTurn(UserInput::Conflict([one, other])));
         }

@@ -8,6 +8,7 @@ use yew::prelude::*;
 
 use super::Place;
 use crate::kit::fields::switch;
+use crate::kit::lock::for_command;
 use crate::kit::tag;
 use crate::panels::cluster::offer::{Offer, Press};
 use crate::state::store::Dispatch;
@@ -47,9 +48,9 @@ pub(crate) fn steps(shown: &Shown, key: &Key, dispatch: &Dispatch, place: Place)
             "3 Anti-entropy",
             vec![
                 button("Compare trees", MerkleStep::Compare),
-                place
-                    .has(false)
-                    .then(|| switch("Periodic", is_periodic, dispatch.callback(toggle))),
+                place.has(false).then(|| {
+                    for_command(switch("Periodic", is_periodic, dispatch.callback(toggle)))
+                }),
             ],
         ),
     ])

@@ -11,6 +11,7 @@ use yew::prelude::*;
 
 use super::members::chosen;
 use crate::kit::fields::NumberChoice;
+use crate::kit::lock::for_command;
 use crate::kit::tag;
 use crate::panels::cluster::group;
 use crate::panels::cluster::settings::Replicas;
@@ -44,7 +45,7 @@ pub(crate) fn settings(
     // The remedy follows the result on screen.
     let remedy = (needs_tokens && shown.rest.is_none()).then(|| {
         let onclick = dispatch.callback::<MouseEvent>(Action::in_turn(Preset::Tokens(MANY_TOKENS)));
-        tag::button("link is-remedy", format!("Use {MANY_TOKENS} tokens"), onclick)
+        tag::command_button("link is-remedy", format!("Use {MANY_TOKENS} tokens"), onclick)
     });
     let numbers = html! {
         <div class="quorum-numbers">
@@ -86,8 +87,10 @@ pub(crate) fn Weight(WeightProps { shown, focus }: &WeightProps) -> Html {
         None => obstacle(&shown.run, view, focus, Preset::Weight(node, 0)),
     };
     let reweigh = move |weight| {
-        changing.set(Some((node, weight)));
-        dispatch.dispatch(Action::in_turn(Preset::Weight(node, weight)));
+        if !dispatch.refuse_if_busy() {
+            changing.set(Some((node, weight)));
+            dispatch.dispatch(Action::in_turn(Preset::Weight(node, weight)));
+        }
     };
     html! {
         <NumberChoice label={about.clone()} {about} now={weight} most={MOST_WEIGHT} is_costly=true obstacle={fixed} on_choose={reweigh} />
@@ -124,12 +127,12 @@ fn token_buttons(shown: &Shown, key: &Key, dispatch: &Dispatch) -> Html {
         let is_pressed = strategy == Strategy::RandomRanges { tokens };
         let action = fixed.clone().map_or(Action::in_turn(Preset::Tokens(tokens)), Action::Say);
         let onclick = (!is_pressed).then(|| dispatch.callback::<MouseEvent>(action));
-        html! {
+        for_command(html! {
             <button type="button" class="button is-quiet" aria-pressed={is_pressed.to_string()} {onclick}
                 aria-disabled={fixed.as_ref().map(|_| "true")} title={fixed.clone()}>
                 { if tokens == 1 && view.ring.layout().even { "1, even".into() } else { tokens.to_string() } }
             </button>
-        }
+        })
     };
     html! { <div class="mode-row tokens" role="group" aria-label="Tokens per node">{ for TOKENS.map(segment) }</div> }
 }

@@ -2,6 +2,7 @@
 
 use dynamo_session::selection::topic::Topic;
 use dynamo_session::session::Author;
+use dynamo_session::store::Remark;
 use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
@@ -12,8 +13,8 @@ use crate::adapters::embed_code::{Embedding, Kind, Options};
 use crate::kit::fields::{Choice, Field, typed};
 use crate::kit::tag;
 use crate::platform::{frame, location};
-use crate::state::dialogs::EmbedTexts;
 use crate::state::store::use_dispatch;
+use dynamo_session::store::dialogs::{DialogChange, EmbedTexts};
 
 const CODE: &str = "share-embed";
 /// The preview reloads once the options have not changed for this long, in milliseconds.
@@ -62,7 +63,7 @@ pub(crate) fn Builder(BuilderProps { embedding, site, copied, is_run }: &Builder
     let set_pause = pause.setter();
     let on_choose = on_change.reform(move |next: Options| {
         set_pause.set(PAUSE);
-        dispatch.workspace().keep_embed_choices(&dispatch.session(), remembered::text(&next));
+        dispatch.send(Remark::EmbedChoices(remembered::text(&next)));
         next
     });
     // The preview stays on this page, whose module the browser has already.
@@ -110,7 +111,8 @@ fn use_texts(
                 continues: has_typed.replace(true),
             });
         } else {
-            dispatch.dialogs().edit_embed_texts(proposed.clone(), texts_of(&next));
+            let (proposed, texts) = (proposed.clone(), texts_of(&next));
+            dispatch.send(DialogChange::EditEmbedTexts { proposed, texts });
         }
         next
     })

@@ -8,7 +8,7 @@ use yew::prelude::*;
 use super::ShareProps;
 use crate::adapters::address;
 use crate::adapters::pictures::{EXPORTS, Export, take_along};
-use crate::kit::slices::{use_slices, work_for_slice};
+use crate::kit::slices::use_slices;
 use crate::kit::tag;
 use crate::platform::location::Form;
 use crate::state::store::{Dispatch, use_dispatch};
@@ -26,7 +26,7 @@ pub(super) struct PicturesProps {
 struct Job {
     what: Export,
     task: Task<'static, ()>,
-    /// Where its last slice ended. An export that needs only one shows no progress.
+    /// Where its last step ended. An export that needs only one slice shows no progress.
     phase: Option<Phase>,
 }
 
@@ -94,16 +94,11 @@ fn start(what: Export, share: &ShareProps, dispatch: &Dispatch) -> Job {
     Job { what, task, phase: None }
 }
 
-/// Does one slice of the job, and returns whether there was one.
+/// Does one step of the job, and returns whether there was one.
 fn advance(running: &RefCell<Option<Job>>) -> bool {
     // Its last step dispatches an action, so the cell must be free for a render.
     let Some(mut job) = running.take() else { return false };
-    let mut is_pending = true;
-    work_for_slice(&mut || {
-        is_pending = job.task.step().is_pending();
-        is_pending
-    });
-    if is_pending {
+    if job.task.step().is_pending() {
         job.phase = Some(job.task.phase());
         running.replace(Some(job));
     }

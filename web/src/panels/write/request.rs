@@ -9,6 +9,7 @@ use super::target::Target;
 use super::value::ValueField;
 use crate::kit::fields::{Field, on_enter, on_type};
 use crate::kit::hooks::find;
+use crate::kit::lock::for_command;
 use crate::kit::tag;
 
 #[derive(Clone, PartialEq, Properties)]
@@ -37,7 +38,7 @@ pub(crate) fn Request(RequestProps { pieces, state, is_main }: &RequestProps) ->
     let warning = replaced.as_ref().map(|siblings| format!("Put replaces {siblings}"));
     let button = |name: &'static str, verb: Verb, is_main: bool| {
         let onclick = ask.reform(move |_: MouseEvent| verb);
-        tag::button(if is_main { "button is-main" } else { "button" }, name, onclick)
+        tag::command_button(if is_main { "button is-main" } else { "button" }, name, onclick)
     };
     let put = ask.clone();
     let onkeydown = on_enter(move || put.emit(Verb::Put));
@@ -60,7 +61,9 @@ pub(crate) fn Request(RequestProps { pieces, state, is_main }: &RequestProps) ->
                 }) } }
             </div>
             <div class="actions">
-                if has(Piece::Put) { <button type="submit" class={classes!("button", is_main.then_some("is-main"))} title={warning}>{ "Put" }</button> }
+                if has(Piece::Put) { { for_command(html! {
+                    <button type="submit" class={classes!("button", is_main.then_some("is-main"))} title={warning}>{ "Put" }</button>
+                }) } }
                 if has(Piece::Get) { { button("Get", Verb::Get, *is_main && !has(Piece::Put)) } }
                 if has(Piece::Delete) { { button("Delete", Verb::Delete, false) } }
             </div>

@@ -70,7 +70,7 @@ fn read_first(client: ClientId, form: &OperationForm, onclick: Callback<MouseEve
                 <p role="alert">{ "A delete needs a context. Turn off “Blind write” under More options." }</p>
             } else {
                 <p role="alert">{ format!("{client} has seen no version of this key, and a delete removes only those that its client has seen.") }</p>
-                { tag::button("button is-small is-main", "Get it first", onclick) }
+                { tag::command_button("button is-small is-main", "Get it first", onclick) }
             }
         </div>
     }

@@ -164,6 +164,9 @@ fn use_ask(draft: Draft, receivers: Receivers) -> Callback<Verb> {
     let dispatch = use_dispatch();
     use_callback(draft, move |verb: Verb, draft| {
         let Receivers { errors, unread, reveal, on_request } = &receivers;
+        if dispatch.refuse_if_busy() {
+            return;
+        }
         let session = dispatch.session();
         let accept = || {
             errors.set(OperationErrors::default());

@@ -6,6 +6,7 @@ use dynamo_session::document::step_ids::StepId;
 use dynamo_session::selection::look::Look;
 use dynamo_session::selection::topic::Topic;
 use dynamo_session::session::Author;
+use dynamo_session::store::{Message, Reply};
 use dynamo_sim::Command;
 use yew::prelude::*;
 
@@ -56,7 +57,12 @@ fn use_commands_field(props: &ChangeProps) -> (Html, bool) {
                 return;
             }
             let commands = draft.read(&setup);
-            let apply = |commands| dispatch.try_dispatch(Author::Commands(index, commands));
+            let apply = |commands| match dispatch
+                .send(Message::Submit(Author::Commands(index, commands).into()))
+            {
+                Reply::Rejected(reason) => Err(reason),
+                _ => Ok(()),
+            };
             if let Err(error) = commands.and_then(apply) {
                 on_change.emit(Some(Draft { error: Some(error), ..draft.clone() }));
             }

@@ -1,6 +1,7 @@
 //! The form behind the Traffic switch: a steady mix of reads, writes and deletes.
 
 use crate::kit::fields::{Field, on_submit, on_type};
+use crate::kit::lock::for_command;
 use crate::kit::tag;
 use crate::state::store::use_dispatch;
 use dynamo_session::session::{Action, Select, UserInput};
@@ -47,12 +48,13 @@ pub(crate) fn Form(FormProps { next, running }: &FormProps) -> Html {
                 error.set(None);
                 // Traffic with an end would be added to the running traffic, and not replace it.
                 let has_end = matches!(&command, Command::Workload(it) if !it.is_unlimited());
+                let mut actions = Vec::new();
                 if has_end && dispatch.session().is_live() {
-                    dispatch.dispatch(Action::Now(UserInput::Verbatim(Command::Workload(
-                        Workload::off(),
-                    ))));
+                    let stop = Command::Workload(Workload::off());
+                    actions.push(Action::Now(UserInput::Verbatim(stop)));
                 }
-                dispatch.dispatch(Action::in_turn(command));
+                actions.push(Action::in_turn(command));
+                dispatch.dispatch_together(actions);
                 // There the percentiles appear.
                 find("#view").inspect(|view| view.set_scroll_top(0));
             }
@@ -83,8 +85,10 @@ pub(crate) fn Form(FormProps { next, running }: &FormProps) -> Html {
                 })
             }) }
             <div class="actions">
-                <button type="submit" class="button is-main">{ if running.is_some_and(|it| it.is_unlimited()) { "Apply" } else { "Start" } }</button>
-                if running.is_some() { { tag::button("button", "Stop", stop) } }
+                { for_command(html! {
+                    <button type="submit" class="button is-main">{ if running.is_some_and(|it| it.is_unlimited()) { "Apply" } else { "Start" } }</button>
+                }) }
+                if running.is_some() { { tag::command_button("button", "Stop", stop) } }
             </div>
         </form>
     }

@@ -7,6 +7,7 @@ use crate::commands::what_if::WhatIf;
 use crate::document::Document;
 use crate::document::comparison::why_replay_cannot_follow;
 use crate::trace::order::Way;
+use crate::trace::refusal::Refusal;
 
 /// The replay that is shown in place of the ring.
 #[derive(Clone, Debug, PartialEq)]
@@ -25,14 +26,14 @@ impl OpenReplay {
     }
 
     /// The same replay with both runs, at the turn that its answer is about.
-    pub(crate) fn simulated(&self, document: &Document) -> Result<OpenReplay, String> {
+    pub(crate) fn simulated(&self, document: &Document) -> Result<OpenReplay, Refusal> {
         let replayed = document.replayed(&self.premise)?;
         if replayed.turns.is_empty() {
             return Err("There is nothing to replay yet. Put a key first.".into());
         }
         let [own, replay] = &replayed.runs;
         if let Some(why) = why_replay_cannot_follow(replay, own, &self.premise) {
-            return Err(why);
+            return Err(why.into());
         }
         Ok(OpenReplay::of(replayed))
     }

@@ -11,7 +11,7 @@ use dynamo_sim::{Moment, Run, Script, Time};
 
 use super::SharedRun;
 use crate::trace::index::RunIndex;
-use crate::trace::preparation::{STEP, do_work, result_of_work, spend};
+use crate::trace::preparation::{LongWork, STEP, do_work, result_of_work, spend};
 
 /// How far ahead a run with live traffic is simulated. More at once would stall playback.
 const LIVE_SLICE: Duration = Duration::seconds(1);
@@ -46,8 +46,9 @@ impl SharedRun {
     /// reaching the horizon takes more than this much work.
     pub(crate) fn begin(script: Script, time: Time, work: u64) -> Self {
         let own = script.clone();
-        let begun =
-            result_of_work("begin", script.clone(), async |_| SharedRun::new(Run::begin(own)));
+        let begun = result_of_work(LongWork::Begin, script.clone(), async |_| {
+            SharedRun::new(Run::begin(own))
+        });
         SharedRun::reused_or_placeholder(begun, script).load_for_opening(time, work)
     }
 

@@ -11,7 +11,7 @@ use dynamo_sim::{Command, Moment, Run, Script, Time};
 use super::readings::{Reading, Readings};
 use super::{SharedRun, WORK_BEFORE_SHOWING};
 use crate::trace::index::RunIndex;
-use crate::trace::preparation::{result_of_work, spend};
+use crate::trace::preparation::{LongWork, result_of_work, spend};
 
 /// The records that are read between two pauses.
 const STEP: usize = 2_000;
@@ -41,7 +41,10 @@ impl SharedRun {
         let earlier = self.clone();
         let own = script.clone();
         let resume = async move |slicer: &Slicer| earlier.resume(own, latest, slicer).await;
-        SharedRun::reused_or_placeholder(result_of_work("resume", script.clone(), resume), script)
+        SharedRun::reused_or_placeholder(
+            result_of_work(LongWork::Resume, script.clone(), resume),
+            script,
+        )
     }
 
     async fn resume(&self, script: Script, latest: Moment, slicer: &Slicer) -> Self {

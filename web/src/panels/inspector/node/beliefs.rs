@@ -15,6 +15,7 @@ use dynamo_sim::{Command, english};
 use yew::prelude::*;
 
 use crate::kit::fields::on_choose;
+use crate::kit::lock::for_command;
 use crate::kit::tag;
 use crate::panels::inspector::layout::{discrepancy, list, section, tile, tiles};
 use crate::parts::phrase;
@@ -141,12 +142,14 @@ fn next_peer(shown: &Shown, dispatch: &Dispatch, id: NodeId, view: &NodeView) ->
     let peers = shown.nodes().into_iter().filter(|peer| *peer != id);
     html! {
         <label class="next-peer">{ "Next peer" }{ " " }
-            <select class="input" onchange={name}>
-                <option value="" disabled={true} selected={view.named_peer.is_none()}>{ "random" }</option>
-                { for peers.map(|peer| html! {
-                    <option key={peer.0} value={peer.to_string()} selected={view.named_peer == Some(peer)}>{ shown.view.name(peer) }</option>
-                }) }
-            </select>
+            { for_command(html! {
+                <select class="input" onchange={name}>
+                    <option value="" disabled={true} selected={view.named_peer.is_none()}>{ "random" }</option>
+                    { for peers.map(|peer| html! {
+                        <option key={peer.0} value={peer.to_string()} selected={view.named_peer == Some(peer)}>{ shown.view.name(peer) }</option>
+                    }) }
+                </select>
+            }) }
         </label>
     }
 }

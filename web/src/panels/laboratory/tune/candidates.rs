@@ -48,7 +48,7 @@ pub(crate) fn Candidates(props: &CandidatesProps) -> Html {
     draft.w = draft.w.min(counted);
     let number = |label: &'static str, now: u8, most: u8, set: fn(&mut Draft, u8)| {
         let about = format!("{label} of the candidate");
-        html! { <NumberChoice {label} {about} {now} {most} on_choose={edit(&state, &draft, set)} /> }
+        html! { <NumberChoice is_in_form=true {label} {about} {now} {most} on_choose={edit(&state, &draft, set)} /> }
     };
     let add = {
         let on_add = props.on_add.clone();

@@ -1,26 +1,25 @@
 //! The runs that have been open since the page was loaded, and the address of each.
 
-use dynamo_session::document::activity::Activity;
-use dynamo_session::document::route::Route;
-use dynamo_session::selection::tool::Tool;
-use dynamo_session::session::Session;
-
-use crate::platform::location::{hash, is_embedded};
+use crate::address::location::Location;
+use crate::document::activity::Activity;
+use crate::document::route::Route;
+use crate::selection::tool::Tool;
+use crate::session::Session;
 
 const FREE_PLAY: &str = "#free";
 /// Browsers keep about this many entries.
 const MOST_VISITS: usize = 50;
 
 /// Stands for the user's own run, in place of a handle.
-pub(crate) const OWN_RUN: u32 = 0;
+pub(super) const OWN_RUN: u32 = 0;
 
 /// The handle of the open run, or [`OWN_RUN`].
-pub(crate) fn run_of(session: &Session) -> u32 {
+pub(super) fn run_of(session: &Session) -> u32 {
     if session.is_own() { OWN_RUN } else { session.handle() }
 }
 
 /// The gallery or the Laboratory that covers it.
-pub(crate) fn section_of(session: &Session) -> Option<Tool> {
+pub(super) fn section_of(session: &Session) -> Option<Tool> {
     session.selection.tool.filter(|tool| tool.is_full_width())
 }
 
@@ -33,21 +32,23 @@ struct Visit {
 
 /// The latest of them.
 #[derive(Default)]
-pub(crate) struct Visits(Vec<Visit>);
+pub(super) struct Visits(Vec<Visit>);
 
 impl Visits {
     /// Whether this run is among them.
-    pub(crate) fn has(&self, run: u32) -> bool {
+    pub(super) fn has(&self, run: u32) -> bool {
         self.0.iter().any(|visit| visit.run == run)
     }
 
-    /// Notes the open run, and returns the hash for it. `arrived_at` is the hash that has opened it,
-    /// if the browser has. `None` leaves the address as it is.
-    pub(crate) fn hash_for(
+    /// Notes the open run, and returns the hash for it. `has_arrived` says whether the browser has
+    /// opened it at `location`. `None` leaves the address as it is.
+    pub(super) fn hash_for(
         &mut self,
         session: &Session,
-        arrived_at: Option<String>,
+        location: &Location,
+        has_arrived: bool,
     ) -> Option<String> {
+        let arrived_at = has_arrived.then(|| location.hash().to_string());
         let run = run_of(session);
         let section = section_of(session);
         if run != OWN_RUN && !self.has(run) {
@@ -55,7 +56,6 @@ impl Visits {
             let hash = arrived_at.clone().filter(|_| section.is_none());
             self.0.push(Visit { run, hash });
         }
-        let has_arrived = arrived_at.is_some();
         let link = self.0.iter().find(|it| it.run == run).and_then(|it| it.hash.clone());
         let activity = &session.document.activity;
         let route = section.map(Route::Page).or_else(|| activity.route());
@@ -67,7 +67,7 @@ impl Visits {
             (_, Activity::Example(_) | Activity::Opened) => link.or(printed),
         };
         let next = next.unwrap_or(FREE_PLAY.into());
-        if is_embedded() && !may_embed_change_to(&next) {
+        if location.is_embedded() && !may_embed_change(location.hash(), &next) {
             return None;
         }
         match (next.is_empty(), has_arrived) {
@@ -79,8 +79,8 @@ impl Visits {
 }
 
 /// An embed's address names what the host has assigned, and the host stores a student's seed.
-fn may_embed_change_to(next: &str) -> bool {
+fn may_embed_change(current: &str, next: &str) -> bool {
     let is_lesson = |hash: &str| hash.starts_with("#lesson=") || hash.starts_with("#md=");
-    let has_left = next == FREE_PLAY && (is_lesson(&hash()) || hash().starts_with("#practice="));
+    let has_left = next == FREE_PLAY && (is_lesson(current) || current.starts_with("#practice="));
     is_lesson(next) || has_left
 }

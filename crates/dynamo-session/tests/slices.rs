@@ -5,9 +5,12 @@ use dynamo_analysis::overview::Mode;
 use dynamo_session::commands::what_if::WhatIf;
 use dynamo_session::selection::why::{self, Answer};
 use dynamo_session::session::{
-    Action, Author, Backlog, Branching, Clock, Explain, Jump, Navigate, OfferSearch, Playback,
-    Replaying, Select, Session,
+    Action, Author, Branching, Clock, Explain, Jump, Navigate, OfferSearch, Playback, Replaying,
+    Select, Session,
 };
+use dynamo_session::storage::library::Library;
+use dynamo_session::storage::workspace::Workspace;
+use dynamo_session::store::{Due, Message, Reply, Store};
 use dynamo_session::trace::findings::{Confirmation, Findings};
 use dynamo_session::trace::order::Way;
 use dynamo_session::trace::shared::without_waiting;
@@ -15,23 +18,31 @@ use dynamo_sim::trace::EVENT_WORK;
 use dynamo_sim::{Moment, Time};
 
 use crate::integration::driver::{Dice, FRAME, command, compared_with, opened, script, submitted};
+use crate::integration::work::browser::Fake;
 
-/// The state once no action waits, and the number of steps that this has taken.
-fn drained(backlog: &mut Backlog, mut session: Session) -> (Session, usize) {
+/// A store that keeps no documents.
+pub fn store_of(session: &Session) -> Store {
+    Store::new(session.clone(), Workspace::new(Library::new(Box::new(Fake::default()), 0)))
+}
+
+pub fn press(store: &mut Store, action: impl Into<Action>) -> Reply {
+    store.send(Message::Press(vec![action.into()]))
+}
+
+/// The state once no press waits, and the number of steps that this has taken.
+fn drained(store: &mut Store) -> (Session, usize) {
     let mut steps = 0;
-    while !backlog.is_empty() {
-        session = backlog.step(&session).map_or(session, |(next, _)| next);
+    while store.is_waiting() {
+        store.work();
         steps += 1;
     }
-    (session, steps)
+    (Session::clone(store.session()), steps)
 }
 
 fn in_slices(session: &Session, action: Action) -> (Session, usize) {
-    let mut backlog = Backlog::default();
-    match backlog.submit(session, action) {
-        Some((next, _)) => (next, 0),
-        None => drained(&mut backlog, session.clone()),
-    }
+    let mut store = store_of(session);
+    press(&mut store, action);
+    drained(&mut store)
 }
 
 fn summary(session: &Session) -> String {
@@ -106,7 +117,7 @@ fn edits_of_a_small_run_do_not_wait() {
     assert_eq!(compare(&session, actions), 0);
 }
 
-fn seconds(count: u64) -> Moment {
+pub fn seconds(count: u64) -> Moment {
     Moment::at(Time(count * 1_000_000))
 }
 
@@ -193,73 +204,105 @@ fn the_run_plays_on_while_the_checks_replay_it() {
 
 #[test]
 fn a_command_does_not_follow_into_the_document_that_opens_before_it() {
-    let (session, mut backlog) = (Session::default(), Backlog::default());
+    let mut store = store_of(&Session::default());
     let long: dynamo_sim::Script = format!("{TRAFFIC}\nuntil 20s").parse().expect("a script");
     let open = Navigate::Open(Box::new(long.into()));
     let together = vec![open.into(), Select::Mode(Mode::Gossip).into()];
-    assert!(backlog.submit_together(&session, together).is_none());
-    assert!(backlog.submit(&session, command("crash n2")).is_none());
+    assert_eq!(store.send(Message::Press(together)), Reply::Waits);
+    assert_eq!(press(&mut store, command("crash n2")), Reply::Busy);
 
-    let (session, _) = drained(&mut backlog, session);
+    let (session, _) = drained(&mut store);
     assert!(script(&session).contains("workload") && !script(&session).contains("crash"));
     assert_eq!(session.mode(), Mode::Gossip);
 }
 
+/// A store whose open replay is being simulated.
+fn replaying() -> Store {
+    let replay = Replaying::Open(WhatIf::new(vec![("r", "3".into())]));
+    let mut store = store_of(&stale_reads(400).0.reduce(replay));
+    assert_eq!(store.due(), Some(Due::AfterPaint));
+    store.work();
+    assert!(store.progress().is_some() && store.waiting_command().is_none());
+    store
+}
+
 #[test]
 fn stop_and_close_both_end_a_replay_that_is_being_simulated() {
-    let replay = Replaying::Open(WhatIf::new(vec![("r", "3".into())]));
-    let session = stale_reads(400).0.reduce(replay);
-    let notice = Backlog::default().with_progress(&session).notice.clone().expect("a notice");
-    for end in [Action::Quiet(notice.number), Replaying::Close.into()] {
-        let mut backlog = Backlog::default();
-        assert!(backlog.submit(&session, Replaying::Simulate.into()).is_none());
-        let (ended, _) = backlog.submit(&session, end).expect("at once");
-        assert!(backlog.is_empty() && ended.replay().is_none());
+    let stop = Action::Quiet(replaying().progress().expect("the progress").number);
+    for end in [stop, Replaying::Close.into()] {
+        let mut store = replaying();
+        assert_eq!(press(&mut store, end), Reply::Applied);
+        assert!(store.session().replay().is_none());
+        assert_eq!((store.due(), store.progress()), (None, None));
     }
+}
+
+#[test]
+fn the_pages_own_work_gives_way_to_a_command_and_begins_again_if_its_view_is_open() {
+    let mut store = replaying();
+    assert_ne!(press(&mut store, command("crash n2")), Reply::Busy);
+    assert!(script(&drained(&mut store).0).contains("crash n2"));
+    assert!(store.session().replay().is_none());
+
+    // While a replay is open, a step turns to another of its commands.
+    let mut store = replaying();
+    assert_eq!(press(&mut store, Playback::Step(Way::Forward)), Reply::Applied);
+    assert_eq!(store.due(), Some(Due::AfterPaint));
+    while store.due().is_some() {
+        store.work();
+    }
+    assert!(store.session().replay().is_some_and(|open| open.result.is_some()));
 }
 
 #[test]
 fn no_step_simulates_much() {
-    let (session, mut backlog) = (opened(TRAFFIC), Backlog::default());
+    let session = opened(TRAFFIC);
+    let mut store = store_of(&session);
     let work = || session.document.run.get().work();
     let mut before = work();
-    assert!(backlog.submit(&session, Playback::Aim(seconds(40)).into()).is_none());
-    while !backlog.is_empty() {
+    assert_eq!(press(&mut store, Playback::Aim(seconds(40))), Reply::Waits);
+    while store.is_waiting() {
         assert!(work() - before < 15_000 * EVENT_WORK);
         before = work();
-        backlog.step(&session);
+        store.work();
     }
 }
 
 #[test]
-fn commands_wait_in_order_while_the_view_changes_and_time_stands_still() {
-    let (session, mut backlog) = (opened(TRAFFIC).reduce(Playback::Toggle), Backlog::default());
-    for action in [
-        Playback::Aim(seconds(60)).into(),
-        Playback::Aim(seconds(30)).into(),
-        command("crash n2"),
-        FRAME,
+fn a_command_follows_the_last_seek_while_the_view_changes_and_time_stands_still() {
+    let mut store = store_of(&opened(TRAFFIC).reduce(Playback::Toggle));
+    for (action, reply) in [
+        (Playback::Aim(seconds(60)).into(), Reply::Waits),
+        (Playback::Aim(seconds(30)).into(), Reply::Waits),
+        (command("crash n2"), Reply::Waits),
+        (command("crash n3"), Reply::Busy),
+        (FRAME, Reply::Busy),
+        (Playback::Aim(seconds(50)).into(), Reply::Waits),
+        (Playback::Aim(seconds(31)).into(), Reply::Waits),
+        (Select::Mode(Mode::Gossip).into(), Reply::Applied),
     ] {
-        assert!(backlog.submit(&session, action).is_none());
+        assert_eq!(press(&mut store, action), reply);
     }
-    let (session, _) =
-        backlog.submit(&session, Select::Mode(Mode::Gossip).into()).expect("at once");
+    assert_eq!(store.session().mode(), Mode::Gossip);
 
-    let (session, _) = drained(&mut backlog, session);
-    assert_eq!(session.mode(), Mode::Gossip);
+    let (session, _) = drained(&mut store);
+    assert_eq!((session.mode(), session.playhead()), (Mode::Gossip, seconds(31)));
     assert!(script(&session).contains("at 30s crash n2"), "{}", script(&session));
-    assert!(session.document.run.known_until() < seconds(60).time, "the first drag was dropped");
+    assert!(!script(&session).contains("crash n3"));
+    assert!(session.document.run.known_until() < seconds(50).time, "two drags were dropped");
 }
 
 #[test]
-fn stop_drops_the_waiting_actions() {
-    let (session, mut backlog) = (opened(TRAFFIC), Backlog::default());
-    backlog.submit(&session, Playback::Aim(seconds(60)).into());
-    backlog.submit(&session, command("crash n2"));
-    let notice = backlog.with_progress(&session).notice.clone().expect("the progress");
+fn stop_discards_the_waiting_command_and_keeps_the_view() {
+    let mut store = store_of(&opened(TRAFFIC));
+    press(&mut store, Playback::Aim(seconds(60)));
+    press(&mut store, command("crash n2"));
+    press(&mut store, Select::Mode(Mode::Gossip));
+    let notice = store.progress().expect("the progress");
     assert!(notice.percent.is_some_and(|percent| percent < 100));
-    assert!(backlog.submit(&session, Action::Quiet(notice.number)).is_none());
-    assert!(backlog.is_empty());
+    press(&mut store, Action::Quiet(notice.number));
+    assert!(!store.is_waiting() && !script(store.session()).contains("crash"));
+    assert_eq!(store.session().mode(), Mode::Gossip);
 }
 
 #[test]

@@ -1,0 +1,30 @@
+//! Back, Forward and links.
+
+use super::Store;
+use super::dialogs::DialogChange;
+use crate::address::history::{Destination, History, Window};
+use crate::trace::shared::without_waiting;
+
+impl Store {
+    /// Follows the browser to the entry that it has come to.
+    pub fn arrive(&mut self, history: &mut History<impl Window>) {
+        if history.end_waiting() {
+            return;
+        }
+        if history.has_closed_layers() {
+            // "What if…" is asked in the layer that Back closes. Any other press goes on waiting.
+            self.waiting.take_if(|waiting| waiting.opens_replay());
+        } else {
+            self.leave();
+        }
+        let Destination { session, has_dialog } = without_waiting(|| history.arrive(&self.session));
+        match &mut self.waiting {
+            Some(waiting) => {
+                waiting.close_later(&self.session, &session);
+                self.session = session.into();
+            }
+            None => self.show(session),
+        }
+        self.dialogs.apply(if has_dialog { DialogChange::Reopen } else { DialogChange::Close });
+    }
+}
