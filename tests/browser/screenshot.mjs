@@ -80,6 +80,8 @@ for (const theme of ["light", "dark"]) {
   await button(list(page), "Share").click();
   const [, embed] = (await page.getByLabel("Embed code", { exact: true }).inputValue()).match(/src="([^"]+)"/);
   // The test server's address would differ in every picture.
+  // The picture is of the hosted page, which lacks the warning about this computer.
+  await page.locator(".is-local").evaluate((warning) => { warning.style.display = "none"; });
   await page.locator(".share :is(input, textarea)").evaluateAll((fields, url) => {
     for (const field of fields) field.value = field.value.replace(url, "https://example.org/");
   }, site.url);

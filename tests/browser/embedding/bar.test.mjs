@@ -8,7 +8,7 @@ import { perform } from "../helpers/views.mjs";
 const EXPERIMENTS = {
   key: [["Put", "Crash a replica", "Put", "Restart a node"], /hint/],
   keys: [["Add keys", "Add node"], /n6 got/],
-  merkle: [["Add keys", "Miss a write", "Compare trees"], /1 key repaired/],
+  merkle: [["Add keys", "Miss a write", "Compare trees"], /repaired 1 key/],
   gossip: [["Add node", "Crash a replica", "Put"], /suspect/],
 };
 const WINDOWS = [{ viewport: { width: 580, height: 400 } }, { viewport: { width: 360, height: 560 }, hasTouch: true, isMobile: true }];

@@ -64,7 +64,9 @@ journey("five embeds download the module once, and not at all on the next visit"
     await page.goto(page.url().replace("localhost", "127.0.0.1"));
     for (let index = 0; index < 5; index += 1) {
       const frame = await inside(page.locator("iframe").nth(index));
-      assert.equal(await frame.evaluate(() => localStorage.length + sessionStorage.length + document.cookie.length), 0);
+      assert.equal(await frame.evaluate(() => localStorage.length + document.cookie.length), 0);
+      // The tab only notes which iframe this is, so that a reload finds the reader's commands.
+      for (const key of await frame.evaluate(() => Object.keys(sessionStorage))) assert.match(key, /^dynamo\.embedded\.handover\./);
     }
   });
 });

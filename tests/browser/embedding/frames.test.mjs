@@ -47,9 +47,9 @@ hostJourney("a frame works in a sandbox, from a server that sends no header for 
   });
 });
 
-journey("a frame leaves the storage of the site alone, except that a lesson uses its tab's", { hash: RUN }, async ({ page, url }) => {
+journey("a frame leaves the storage of the site alone, except for a lesson's step and its own identity in the tab's", { hash: RUN }, async ({ page, url }) => {
   const kept = () => [localStorage, sessionStorage].map((area) => Object.entries(area).sort().filter(([key]) =>
-    area === localStorage || key !== "dynamo.embedded.steps.the-hint-that-comes-home"));
+    area === localStorage || !/^dynamo\.embedded\.(steps\.the-hint-that-comes-home$|handover\.)/.test(key)));
   await page.evaluate(() => localStorage.setItem("theme", "the site's own"));
   const before = await page.evaluate(kept);
   for (const address of [`${RUN}&t=1s`, "?embed#lesson=the-hint-that-comes-home", "?embed&controls=all#free"]) {

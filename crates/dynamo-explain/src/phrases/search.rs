@@ -106,7 +106,7 @@ fn result(search: &Search, view: &View, events: usize, is_brief: bool) -> String
                     format!("{one} and {other} had to copy all of {scope}")
                 }
                 _ if is_brief => format!("{stale} in {scope}"),
-                _ => format!("{stale} in {scope}, found with {hashes}"),
+                _ => format!("{stale} in {scope}, {hashes}"),
             }
         }
         Some(_) => format!("The exchange of {one} and {other} broke off"),
