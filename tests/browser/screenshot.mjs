@@ -79,9 +79,9 @@ for (const theme of ["light", "dark"]) {
   await teach(page, (stage) => save(page, `guide-${stage}-${theme}`, stage === "prediction" ? list(page) : page));
   await button(list(page), "Share").click();
   const [, embed] = (await page.getByLabel("Embed code", { exact: true }).inputValue()).match(/src="([^"]+)"/);
-  // The test server's address would differ in every picture.
   // The picture is of the hosted page, which lacks the warning about this computer.
   await page.locator(".is-local").evaluate((warning) => { warning.style.display = "none"; });
+  // The test server's address would differ in every picture.
   await page.locator(".share :is(input, textarea)").evaluateAll((fields, url) => {
     for (const field of fields) field.value = field.value.replace(url, "https://example.org/");
   }, site.url);
