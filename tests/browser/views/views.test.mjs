@@ -136,7 +136,7 @@ journey("Merkle follows the comparison down to the differing key, and counts as 
   const panel = await view(page, "Merkle");
   await seek(page, 2_000_000);
   const { hashes, bytes } = (await facts(page, "AntiEntropyEnded")).findLast((it) => it.keys > 0);
-  for (const words of ["1 branch differs", "fig ≠", `with ${hashes} hashes`, `${bytes} bytes`]) await panel.getByText(words).waitFor();
+  for (const words of ["1 branch differs", "fig ≠", `, ${hashes} hashes`, `${bytes} bytes`]) await panel.getByText(words).waitFor();
 });
 
 journey("a link, an embed, a lesson step and the keyboard select a view", { hash: "#free&view=Versions" }, async ({ page, url }) => {
