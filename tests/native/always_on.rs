@@ -234,7 +234,7 @@ fn no_node_sends_itself_a_message() {
 /// How every operation ended, and why commands were refused, in words.
 fn told(text: &str) -> Vec<String> {
     let rows = dynamo_sim::transcript::rows(play(text).trace(), Time(600_000_000));
-    let is_end = |row: &dynamo_sim::transcript::Row| {
+    let is_end = |row: &dynamo_sim::transcript::TranscriptRow| {
         row.who.ends_with('=') && row.who.starts_with('c') && !row.what.contains("failed")
     };
     let ends = rows.into_iter().filter(|row| is_end(row) || row.note.contains("rejected"));

@@ -2,7 +2,7 @@
 //! once, nodes that start later start with it, and no promise is broken by it.
 
 use dynamo_core::config::Detector;
-use dynamo_core::knob::{Interval, Knob};
+use dynamo_core::node_setting::{Interval, NodeSetting};
 use dynamo_core::{Duration, NodeId, Shared, Timer};
 use dynamo_sim::script::settings::Settings;
 use dynamo_sim::script::{COMMANDS, FIELDS, Line, Setting, Trigger};
@@ -122,11 +122,13 @@ fn what_is_set_is_seen_from_then_on_and_not_before() {
             Setting::Capacity(_) => "capacity=9",
             Setting::ClientTimeout(_) => "client-timeout=300ms",
             Setting::Retries(_) => "retries=2",
-            Setting::Knob(Knob::Detector(_)) => "detector=phi",
-            Setting::Knob(Knob::Coordinator(_)) => "coordinator=first",
-            Setting::Knob(Knob::ExchangeEvery(_)) => "exchange-every=never",
-            Setting::Knob(Knob::BackgroundSlices(_)) => "background-slices=3",
-            Setting::Knob(Knob::Interval(interval, _)) => &format!("{}=777ms", interval.name()),
+            Setting::NodeSetting(NodeSetting::Detector(_)) => "detector=phi",
+            Setting::NodeSetting(NodeSetting::Coordinator(_)) => "coordinator=first",
+            Setting::NodeSetting(NodeSetting::ExchangeEvery(_)) => "exchange-every=never",
+            Setting::NodeSetting(NodeSetting::BackgroundSlices(_)) => "background-slices=3",
+            Setting::NodeSetting(NodeSetting::Interval(interval, _)) => {
+                &format!("{}=777ms", interval.name())
+            }
         };
         let run = play(USUAL, &format!("at 1s set {other}\n"));
         let at = |seconds: u64| {
@@ -271,10 +273,10 @@ fn latency_between_zones_changes_for_what_is_sent_from_then_on() {
     assert!(after.expect("an end") > 20_000, "{after:?}");
 }
 
-/// Random worlds in which somebody plays with the knobs all the time.
+/// Random worlds in which somebody changes the settings all the time.
 #[test]
 #[ignore = "slow"]
-fn knobs_that_are_turned_all_the_time_break_no_promise() {
+fn settings_that_change_all_the_time_break_no_guarantee() {
     let worlds = dynamo_seeds::seeds(200).count() as u64;
     let mut turned = 0;
     for seed in dynamo_seeds::seeds_with(200, &[410_770_907]) {
@@ -287,17 +289,17 @@ fn knobs_that_are_turned_all_the_time_break_no_promise() {
         };
         for _ in 0..12 {
             let length = Duration::micros(100_000 + draw(4_000_000));
-            let knob = match draw(14) {
-                0 => Knob::Detector([Detector::Timeouts, Detector::Phi][draw(2) as usize]),
-                1 => Knob::ExchangeEvery(Some(length)),
-                2 => Knob::ExchangeEvery(None),
-                3 => Knob::BackgroundSlices(1 + draw(200) as u16),
+            let node_setting = match draw(14) {
+                0 => NodeSetting::Detector([Detector::Timeouts, Detector::Phi][draw(2) as usize]),
+                1 => NodeSetting::ExchangeEvery(Some(length)),
+                2 => NodeSetting::ExchangeEvery(None),
+                3 => NodeSetting::BackgroundSlices(1 + draw(200) as u16),
                 other => {
                     // A tombstone that lives for less than messages travel promises nothing.
                     let interval = Interval::ALL[(other - 4) as usize];
                     let is_life = interval == Interval::TombstoneLife;
                     let more = Duration::seconds(if is_life { 20 } else { 0 });
-                    Knob::Interval(
+                    NodeSetting::Interval(
                         interval,
                         Duration::micros(length.as_micros() + more.as_micros()),
                     )
@@ -306,7 +308,7 @@ fn knobs_that_are_turned_all_the_time_break_no_promise() {
             script.lines.push(Line {
                 comments: Vec::new(),
                 trigger: Trigger::At(Moment::at(Time(draw(until / 2)))),
-                command: Command::Set(Setting::Knob(knob)),
+                command: Command::Set(Setting::NodeSetting(node_setting)),
             });
             turned += 1;
         }

@@ -6,7 +6,7 @@ use dynamo_lessons::Act;
 use dynamo_lessons::practice::ProblemKind;
 use dynamo_session::address;
 use dynamo_session::course::progress::lessons;
-use dynamo_session::course::search::{self, Correction, Entry, Hit, Index, Place};
+use dynamo_session::course::search::{self, Correction, Hit, Index, Place, SearchEntry};
 use dynamo_session::course::study::Reader;
 use dynamo_session::session::{Action, Jump, Session, Touring};
 use dynamo_session::tour::chapter::Chapter;
@@ -17,7 +17,7 @@ use regex_lite::Regex;
 static INDEX: LazyLock<Index> = LazyLock::new(|| Index::new(&article()));
 
 /// The sections of the article, as `web/assets/article-text.js` finds them.
-fn article() -> Vec<Entry> {
+fn article() -> Vec<SearchEntry> {
     let regex = |pattern: &str| Regex::new(pattern).unwrap();
     let page = include_str!("../example/chapter.html");
     let asides = r"(?s)^.*<main>|<figure.*?</figure>|<nav.*?</nav>|<thead.*?</thead>|<footer.*|<strong>The price</strong>";
@@ -29,7 +29,7 @@ fn article() -> Vec<Entry> {
     let section = |section: &str| {
         let (id, rest) = section.split_once('\n').unwrap();
         let (title, text) = rest.split_once('\n').unwrap();
-        Entry::of_article(id, title, text.trim())
+        SearchEntry::of_article(id, title, text.trim())
     };
     text.split('\0').skip(1).map(section).collect()
 }

@@ -41,20 +41,20 @@ impl Difference {
 
 /// In what the belief of a node differs from how things stand, as far as they bear on the key in
 /// focus. Empty if it has heard of everything, and if there is no such node.
-pub fn differences(view: &View, eyes: NodeId, focus: Option<&Key>) -> Vec<Difference> {
-    let Some(own) = view.nodes.get(&eyes) else { return Vec::new() };
+pub fn differences(view: &View, viewed_node: NodeId, focus: Option<&Key>) -> Vec<Difference> {
+    let Some(own) = view.nodes.get(&viewed_node) else { return Vec::new() };
     let mut all = Vec::new();
-    for (node, it) in view.nodes.iter().filter(|(node, _)| **node != eyes) {
+    for (node, it) in view.nodes.iter().filter(|(node, _)| **node != viewed_node) {
         match (own.suspects.contains_key(node), it.is_up()) {
             (true, true) => all.push(Difference::TakenForDead(*node)),
             // Of those that were never members nobody has an opinion.
-            (false, false) if view.membership(eyes).ring.member(*node).is_some() => {
+            (false, false) if view.membership(viewed_node).ring.member(*node).is_some() => {
                 all.push(Difference::TakenForAlive(*node));
             }
             _ => {}
         }
     }
-    let known = view.membership(eyes);
+    let known = view.membership(viewed_node);
     for (stamp, entry) in view.newest().history.iter() {
         match known.history.get(stamp) {
             None => all.push(Difference::NotHeard(entry.change.clone())),
@@ -64,8 +64,9 @@ pub fn differences(view: &View, eyes: NodeId, focus: Option<&Key>) -> Vec<Differ
             Some(_) => {}
         }
     }
-    if let Some(key) = focus.filter(|key| view.primaries(key).contains(&eyes)) {
-        let missing = Copies::of(view, key).lack(eyes).map(|lack| lack.puts).unwrap_or_default();
+    if let Some(key) = focus.filter(|key| view.primaries(key).contains(&viewed_node)) {
+        let missing =
+            Copies::of(view, key).lack(viewed_node).map(|lack| lack.puts).unwrap_or_default();
         if !missing.is_empty() {
             all.push(Difference::Lacks(missing));
         }
@@ -77,9 +78,9 @@ pub fn differences(view: &View, eyes: NodeId, focus: Option<&Key>) -> Vec<Differ
 }
 
 /// The world as a node believes it to be.
-pub fn believed(view: &View, eyes: NodeId) -> View {
-    let Some(own) = view.nodes.get(&eyes) else { return view.clone() };
-    let known = view.membership(eyes).clone();
+pub fn believed(view: &View, viewed_node: NodeId) -> View {
+    let Some(own) = view.nodes.get(&viewed_node) else { return view.clone() };
+    let known = view.membership(viewed_node).clone();
     let alive = own.process.or_else(|| view.nodes.values().find_map(|node| node.process));
     let mut nodes = Map::new();
     for node in view.nodes.keys() {
@@ -87,14 +88,14 @@ pub fn believed(view: &View, eyes: NodeId) -> View {
             process: alive.filter(|_| !own.suspects.contains_key(node)),
             ..NodeView::default()
         };
-        nodes.insert(*node, if *node == eyes { own.clone() } else { other.into() });
+        nodes.insert(*node, if *node == viewed_node { own.clone() } else { other.into() });
     }
-    let here = Endpoint::Node(eyes);
+    let here = Endpoint::Node(viewed_node);
     let mut believed = View { nodes, ring: known.ring.clone(), age: known.age(), ..view.clone() };
     believed.flights.retain(|_, it| it.name.from == here || it.name.to == here);
     believed.losses.clear();
     believed.links = view.links.without_faults();
-    believed.requests.retain(|it| it.coordinator == Some(eyes));
+    believed.requests.retain(|it| it.coordinator == Some(viewed_node));
     for (_, client) in believed.clients.iter_mut() {
         *client = Default::default();
     }

@@ -24,7 +24,7 @@ pub enum Choice {
 }
 
 /// A node on the walk.
-pub struct Step {
+pub struct WalkStep {
     /// The node.
     pub node: NodeId,
     /// Its position in the preference list, from 1.
@@ -42,7 +42,7 @@ pub struct Walk {
     /// The position of the key.
     pub position: Position,
     /// The nodes up to the last one that matters.
-    pub steps: Vec<Step>,
+    pub steps: Vec<WalkStep>,
 }
 
 impl Walk {
@@ -72,7 +72,7 @@ impl Walk {
             } else {
                 break;
             };
-            steps.push(Step { node, rank, choice, token });
+            steps.push(WalkStep { node, rank, choice, token });
         }
         Walk { list, position, steps }
     }
@@ -88,7 +88,7 @@ impl Walk {
     }
 
     /// The step at which it meets a node.
-    pub fn step(&self, node: NodeId) -> Option<&Step> {
+    pub fn step(&self, node: NodeId) -> Option<&WalkStep> {
         self.steps.iter().find(|step| step.node == node)
     }
 }

@@ -14,12 +14,12 @@ use crate::condition::{Copies, has_departed, has_siblings, stored, stores_supers
 use crate::letters::{Letters, letter};
 use crate::requests::latest_request;
 use clocks::Clocks;
-pub use clocks::{Clock, Dotted, Entry, clock, stopped_clock};
+pub use clocks::{Clock, ClockEntry, Dotted, clock, stopped_clock};
 pub use notation::Notation;
 
 /// One node's part in storing a key.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Row {
+pub struct ReplicaRow {
     /// The node.
     pub node: NodeId,
     /// Its role for the key.
@@ -93,7 +93,7 @@ impl Version {
 /// The primaries of a key, its fallbacks in use and every other node that stores it, in the order
 /// of the clockwise walk. Nodes that are not members come last, and a removed node's disk does not
 /// count.
-pub fn rows(view: &View, key: &Key) -> Vec<Row> {
+pub fn rows(view: &View, key: &Key) -> Vec<ReplicaRow> {
     let (letters, latest) = (Letters::of(view, Some(key)), merged(view, key));
     let clocks = Clocks::of(view, key);
     let mut rows = statuses(view, key);
@@ -118,7 +118,7 @@ pub fn rows(view: &View, key: &Key) -> Vec<Row> {
 }
 
 /// The same as [`rows`] without the versions, which is cheaper for a table of many keys.
-pub fn statuses(view: &View, key: &Key) -> Vec<Row> {
+pub fn statuses(view: &View, key: &Key) -> Vec<ReplicaRow> {
     let list = view.ring.preference(key, view.founding.n());
     let (request, latest) = (latest_request(view, key), merged(view, key));
     let members = view.ring.met_from(key).map(|(_, node)| node);
@@ -126,7 +126,7 @@ pub fn statuses(view: &View, key: &Key) -> Vec<Row> {
     let others = others.filter(|node| !has_departed(view, *node));
     let row = |node: NodeId| {
         let state = view.nodes.get(&node)?;
-        Some(Row {
+        Some(ReplicaRow {
             node,
             role: role(node, state, key, &list, request)?,
             is_coordinator: request.is_some_and(|it| it.coordinator == Some(node)),

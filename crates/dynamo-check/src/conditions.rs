@@ -2,7 +2,7 @@
 
 use dynamo_core::Duration;
 use dynamo_core::config::Detector;
-use dynamo_core::knob::{Interval, Knob};
+use dynamo_core::node_setting::{Interval, NodeSetting};
 use dynamo_sim::script::Setting;
 use dynamo_sim::trace::Record;
 use dynamo_sim::{Command, Setup, Time, TraceEvent};
@@ -29,7 +29,8 @@ impl Conditions {
             *shortest = life;
         }
         if let TraceEvent::CommandApplied {
-            command: Command::Set(Setting::Knob(Knob::Interval(Interval::TombstoneLife, life))),
+            command:
+                Command::Set(Setting::NodeSetting(NodeSetting::Interval(Interval::TombstoneLife, life))),
             ..
         } = &record.event
         {

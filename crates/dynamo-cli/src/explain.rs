@@ -1,7 +1,7 @@
 //! `dynamo explain`: a run as the page tells it, in one line for each step.
 
 use dynamo_explain::narrative;
-use dynamo_explain::narrative::{Row, summary};
+use dynamo_explain::narrative::{NarrativeRow, summary};
 use dynamo_explain::phrases::shares::automatic_scale;
 use dynamo_explain::review::Review;
 use dynamo_sim::trace::idle::idle;
@@ -37,14 +37,14 @@ pub fn explain(source: &Source) -> Outcome<Verdict> {
 }
 
 /// The rows in aligned columns, each below its author's caption.
-fn table(rows: &[Row]) -> Vec<String> {
-    let time = |row: &Row| format!("{:.3}s", row.moment.time.as_micros() as f64 / 1e6);
+fn table(rows: &[NarrativeRow]) -> Vec<String> {
+    let time = |row: &NarrativeRow| format!("{:.3}s", row.moment.time.as_micros() as f64 / 1e6);
     let Some(last) = rows.last() else { return vec!["Nothing happens.".into()] };
     let time_width = time(last).len();
     let name_width = rows.iter().map(|row| row.name.chars().count()).max().unwrap_or_default();
     let mut lines = Vec::new();
     for row in rows {
-        let (Row { name, note, .. }, text) = (row, row.sentences.join(" "));
+        let (NarrativeRow { name, note, .. }, text) = (row, row.sentences.join(" "));
         if !note.is_empty() {
             lines.push(format!("  # {note}"));
         }

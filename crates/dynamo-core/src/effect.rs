@@ -8,9 +8,9 @@ pub(crate) use crate::fact::Fact;
 pub use crate::message::Refusal;
 
 use crate::id::{Endpoint, NodeId, RequestId};
-use crate::knob::Knob;
 use crate::membership::{Change, History};
 use crate::message::Message;
+use crate::node_setting::NodeSetting;
 use crate::shared::Shared;
 use crate::storage::{Operation, Outcome};
 use crate::time::Duration;
@@ -88,7 +88,7 @@ pub enum Input {
     /// An administrator names the peer of the next round of gossip (4.8.1).
     GossipWith(NodeId),
     /// An administrator changes a setting.
-    Turned(Knob),
+    Turned(NodeSetting),
     /// In place of `Started`: the process has started on a disk that may have been wiped. It serves
     /// nothing until it has fetched the membership history.
     StartedEmpty {

@@ -92,7 +92,7 @@
 // | 4.7 | Merkle trees | `merkle.rs` |
 // | 4.8.1, 4.9 | the membership history and the rings derived from it | `membership.rs`, `membership/` |
 // | 4, 5, 6.1 | disk operations, three storage engines, disk faults | `storage.rs`, `storage/` |
-// | | configuration and runtime settings | `config.rs`, `knob.rs` |
+// | | configuration and runtime settings | `config.rs`, `node_setting.rs` |
 // | 5 | pluggable storage | `byte_store.rs`, `byte_store/` |
 // | | messages and their payloads | `message.rs`, `message/` |
 // | | the protocol events that a node emits | `fact.rs` |
@@ -145,14 +145,14 @@ pub mod host;
 #[doc(hidden)]
 pub mod id;
 #[doc(hidden)]
-pub mod knob;
-#[doc(hidden)]
 pub mod membership;
 #[doc(hidden)]
 pub mod merkle;
 pub mod message;
 #[doc(hidden)]
 pub mod node;
+#[doc(hidden)]
+pub mod node_setting;
 #[doc(hidden)]
 pub mod quorum;
 #[doc(hidden)]

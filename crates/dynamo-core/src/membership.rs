@@ -29,7 +29,7 @@ mod tests;
 
 use alloc::vec::Vec;
 
-pub use history::{Change, Entry, History, Stage, Stamp};
+pub use history::{Change, ChangeRecord, History, Stage, Stamp};
 use moves::{moves, moves_at};
 pub use pending::BadChange;
 pub(crate) use pending::Pending;
@@ -188,7 +188,7 @@ impl Membership {
         let (now, open): (Vec<_>, Vec<_>) =
             history.valid().partition(|(_, entry)| entry.stage == Stage::InEffect);
         let mut known = core::mem::take(&mut self.upcoming).into_iter();
-        let is_same = |(stamp, other): (&Stamp, &(Stamp, &Entry))| *stamp == other.0;
+        let is_same = |(stamp, other): (&Stamp, &(Stamp, &ChangeRecord))| *stamp == other.0;
         let goes_on = self.applied.len() <= now.len() && self.applied.iter().zip(&now).all(is_same);
         if !goes_on {
             (self.ring, self.before) = (self.initial.clone(), self.initial.clone());
@@ -276,7 +276,7 @@ impl Membership {
     fn pending_change(
         &self,
         stamp: Stamp,
-        entry: &Entry,
+        entry: &ChangeRecord,
         removals: u16,
         work: &mut u64,
     ) -> Pending {
@@ -362,7 +362,7 @@ impl Membership {
 
     /// Whether a node was a member and has left or was removed.
     pub fn has_left(&self, node: NodeId) -> bool {
-        let removed = |entry: &Entry| {
+        let removed = |entry: &ChangeRecord| {
             entry.stage == Stage::InEffect
                 && (entry.change == Change::Leave(node) || entry.change.dead_node() == Some(node))
         };
@@ -417,7 +417,7 @@ impl Membership {
     /// exist on any of them.
     pub fn everybody(&self) -> Set<NodeId> {
         let mut all: Set<NodeId> = self.ring.members().iter().map(|member| member.node).collect();
-        for (_, Entry { change, .. }) in self.history.iter() {
+        for (_, ChangeRecord { change, .. }) in self.history.iter() {
             all.extend(change.node().into_iter().chain(change.dead_node()));
         }
         all

@@ -168,7 +168,7 @@ impl Node {
             Input::Fired { timer, chance } => self.timer_fired(timer, chance, effects),
             Input::GossipWith(peer) => self.gossip_with(peer),
             Input::Repair => self.begin_manual_repair(effects),
-            Input::Turned(knob) => self.reconfigure(knob, effects),
+            Input::Turned(node_setting) => self.reconfigure(node_setting, effects),
         }
     }
 

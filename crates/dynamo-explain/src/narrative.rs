@@ -33,7 +33,7 @@ const MOST_LISTED: usize = 6;
 const TOGETHER: Duration = Duration::millis(100);
 
 /// One line of the narrative.
-pub struct Row {
+pub struct NarrativeRow {
     /// When its command is given, or else when its caption has come true.
     pub moment: Moment,
     /// What kind of step it is: `put basket`, `handoff`.
@@ -46,9 +46,9 @@ pub struct Row {
     pub is_flagged: bool,
 }
 
-impl Row {
+impl NarrativeRow {
     fn new(moment: Moment, name: &str) -> Self {
-        Row {
+        NarrativeRow {
             moment,
             name: name.into(),
             sentences: Vec::new(),
@@ -90,7 +90,7 @@ impl Row {
 /// A whole run.
 pub struct Narrative {
     /// In the order of time.
-    pub rows: Vec<Row>,
+    pub rows: Vec<NarrativeRow>,
     /// A sentence that counts the effects of workloads which no row tells.
     pub background: Option<String>,
 }
@@ -175,7 +175,7 @@ pub fn tell(run: &mut Run) -> Narrative {
     };
     for effects in reading.between_steps.chunk_by(is_together) {
         let last = &effects[effects.len() - 1];
-        let mut row = Row::new(last.moment, row_name(last.action));
+        let mut row = NarrativeRow::new(last.moment, row_name(last.action));
         row.add_effects(cursor.view(), (!has_several_keys).then_some(&last.key), effects);
         rows.push(row);
     }
@@ -226,7 +226,7 @@ impl<'a> ToldRing<'a> {
     }
 
     /// Adds what has changed to a row.
-    fn tell_moved_keys(&mut self, view: &View, row: &mut Row) {
+    fn tell_moved_keys(&mut self, view: &View, row: &mut NarrativeRow) {
         for (key, told) in &mut self.primaries {
             let now = view.primaries(key);
             if now != *told {
@@ -237,17 +237,17 @@ impl<'a> ToldRing<'a> {
     }
 
     /// A row of its own for what has changed.
-    fn row(&mut self, view: &View) -> Option<Row> {
-        let mut row = Row::new(view.moment, "new ring");
+    fn row(&mut self, view: &View) -> Option<NarrativeRow> {
+        let mut row = NarrativeRow::new(view.moment, "new ring");
         self.tell_moved_keys(view, &mut row);
         (!row.sentences.is_empty()).then_some(row)
     }
 }
 
 /// The transfers of one membership change, at the time of the last.
-fn transfer_row(view: &View, transfers: &[Effect]) -> Option<Row> {
+fn transfer_row(view: &View, transfers: &[Effect]) -> Option<NarrativeRow> {
     let last = transfers.last()?;
-    let mut row = Row::new(last.moment, row_name(last.action));
+    let mut row = NarrativeRow::new(last.moment, row_name(last.action));
     row.add_effects(view, None, transfers);
     Some(row)
 }

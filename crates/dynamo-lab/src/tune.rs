@@ -75,7 +75,7 @@ pub struct Trial {
 
 /// One configuration under the chosen failure.
 #[derive(Clone, Debug)]
-pub struct Row<'a> {
+pub struct AdviceRow<'a> {
     /// N, R, W and the quorum mode.
     pub configuration: Configuration,
     /// Its measurements.
@@ -241,7 +241,7 @@ impl Tuning {
     }
 
     /// The configurations that have been simulated under the chosen failure.
-    pub fn rows(&self) -> Vec<Row<'_>> {
+    pub fn rows(&self) -> Vec<AdviceRow<'_>> {
         let picks = self.picks();
         let row = |(row, &configuration): (usize, &Configuration)| {
             let trial = self.trial(row, self.inputs.scenario)?;
@@ -254,7 +254,7 @@ impl Tuning {
             };
             let rank = pick.map_or(3 + u64::from(unmet.0), |it| it as u64);
             let verdict = self.verdict(trial, role);
-            Some(Row { configuration, trial, verdict, unmet, remark, rank })
+            Some(AdviceRow { configuration, trial, verdict, unmet, remark, rank })
         };
         let own = &self.rows[..self.built_in_rows];
         let is_listed = |(row, configuration): &(usize, &Configuration)| {

@@ -4,7 +4,9 @@
 use std::ops::Range;
 
 use dynamo_merge::json;
-use dynamo_merge::json::{Entry, Matched, Matching, Notation, canonical, syntax_error, unquoted};
+use dynamo_merge::json::{
+    JsonEntry, Matched, Matching, Notation, canonical, syntax_error, unquoted,
+};
 
 /// Values that are nested deeper are compared as a whole.
 const DEEPEST: usize = 8;
@@ -110,7 +112,7 @@ fn plain_rows(texts: &[Option<&str>], is_list: bool) -> Vec<Row> {
             true => Notation::Commas.entries(text).iter().flatten().map(|it| it.value).collect(),
             false => text.split(|it: char| !it.is_alphanumeric()).collect(),
         };
-        let entry = |it: &&str| Entry { name: it.to_lowercase(), prefix: "", value: "" };
+        let entry = |it: &&str| JsonEntry { name: it.to_lowercase(), prefix: "", value: "" };
         names.iter().filter(|it| !it.is_empty()).map(entry).collect()
     });
     let row = |it: Matched<'_>| Row { label: it.0.name.clone(), cells: cells(&it.1, canonical) };
@@ -130,7 +132,7 @@ impl Splitter {
             Some(matching) => Some(matching.entries(&json::items((*text)?)?)),
             None => json::fields((*text)?),
         });
-        let mut entries: Vec<Vec<Entry<'_>>> = entries.map(Option::unwrap_or_default).collect();
+        let mut entries: Vec<Vec<JsonEntry<'_>>> = entries.map(Option::unwrap_or_default).collect();
         let joint = if is_object { "." } else { ": " };
         let within = |name: &str| match label.as_str() {
             "" => unquoted(name),
@@ -169,11 +171,11 @@ impl Splitter {
             None => vec![canonical(value)],
         };
         let unexplained = |matching: &Matching| {
-            let entries = |columns| -> Vec<Entry<'_>> {
+            let entries = |columns| -> Vec<JsonEntry<'_>> {
                 arrays(columns).iter().flat_map(|it| matching.entries(it)).collect()
             };
             let sources = entries(self.siblings.clone());
-            let is_explained = |entry: &Entry<'_>| {
+            let is_explained = |entry: &JsonEntry<'_>| {
                 let same = sources.iter().filter(|it| it.name == entry.name);
                 let available: Vec<String> = same.flat_map(|it| parts(it.value)).collect();
                 parts(entry.value).iter().all(|it| available.contains(it))
@@ -189,6 +191,6 @@ fn cells(texts: &[Option<&str>], cell: fn(&str) -> String) -> Vec<Option<String>
     texts.iter().map(|it| it.map(cell)).collect()
 }
 
-fn matched<'a>(columns: &'a [Vec<Entry<'a>>]) -> Vec<Matched<'a>> {
+fn matched<'a>(columns: &'a [Vec<JsonEntry<'a>>]) -> Vec<Matched<'a>> {
     json::matched(columns, &Vec::from_iter(0..columns.len())).0
 }

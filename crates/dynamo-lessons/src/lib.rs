@@ -54,7 +54,9 @@ pub use event::{Event, Goal, Target};
 pub use live_view::{ViewBlock, ViewOption};
 pub use markdown::{Block, Inline, plain};
 pub use read::warnings;
-pub use syllabus::{Chapter, Entry, glossary, named, read_glossary, source, syllabus, term};
+pub use syllabus::{
+    Chapter, SyllabusEntry, glossary, named, read_glossary, source, syllabus, term,
+};
 pub use tab::Tab;
 
 /// Whether a text is meant as a lesson and not as a run: only a lesson has blocks of code.

@@ -37,12 +37,12 @@ pub struct Chapter {
     /// What they are about.
     pub title: String,
     /// The lessons.
-    pub lessons: Vec<Entry>,
+    pub lessons: Vec<SyllabusEntry>,
 }
 
 /// A lesson in the syllabus.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Entry {
+pub struct SyllabusEntry {
     /// Its name in addresses: the name of its file.
     pub name: String,
     /// Its title.
@@ -76,11 +76,11 @@ pub fn syllabus() -> Vec<Chapter> {
 }
 
 /// `[Title](name.md): aim`.
-fn entry(blocks: &[Block]) -> Option<Entry> {
+fn entry(blocks: &[Block]) -> Option<SyllabusEntry> {
     let Some(Block::Paragraph(text)) = blocks.first() else { return None };
     let [Inline::Link { to, text: title }, rest @ ..] = &text[..] else { return None };
     let aim = plain(rest).trim_start_matches(':').trim().to_string();
-    Some(Entry { name: to.trim_end_matches(".md").to_string(), title: plain(title), aim })
+    Some(SyllabusEntry { name: to.trim_end_matches(".md").to_string(), title: plain(title), aim })
 }
 
 /// A lesson by its name.

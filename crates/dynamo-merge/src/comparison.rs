@@ -9,7 +9,7 @@ use super::ancestry::Ancestry;
 use super::draft::{Choice, Draft, Rule, Start};
 use super::lists::List;
 use super::replacements::Fork;
-use super::row::{Cell, Row};
+use super::row::{Cell, MergeRow};
 use super::table::{Table, TextRule};
 
 /// Siblings side by side. Their columns are followed by a typed value and by earlier versions.
@@ -70,7 +70,7 @@ impl Comparison {
     }
 
     /// All parts of the value, including those on which the siblings agree.
-    pub fn rows(&self) -> &[Row] {
+    pub fn rows(&self) -> &[MergeRow] {
         &self.table.rows
     }
 
@@ -85,16 +85,16 @@ impl Comparison {
     }
 
     /// The siblings that can be chosen in a row. A tombstone, for example, has no fields.
-    pub fn options(&self, row: &Row) -> Vec<usize> {
+    pub fn options(&self, row: &MergeRow) -> Vec<usize> {
         (0..self.ancestry.siblings.len()).filter(|it| self.applies(row, *it)).collect()
     }
 
-    pub(super) fn applies(&self, row: &Row, column: usize) -> bool {
+    pub(super) fn applies(&self, row: &MergeRow, column: usize) -> bool {
         column < self.earlier && row.within.is_none_or(|it| self.rows()[it].has(column))
     }
 
     /// Whether the siblings disagree on a row.
-    pub(crate) fn differs(&self, row: &Row) -> bool {
+    pub(crate) fn differs(&self, row: &MergeRow) -> bool {
         self.options(row).windows(2).any(|it| row.cells[it[0]] != row.cells[it[1]])
     }
 
@@ -141,7 +141,7 @@ impl Comparison {
     /// # Errors
     ///
     /// The first row that is open.
-    pub fn text(&self, draft: &Draft) -> Result<Cell, &Row> {
+    pub fn text(&self, draft: &Draft) -> Result<Cell, &MergeRow> {
         if let Some(typed) = draft.typed().filter(|_| draft.rows.is_empty()) {
             return Ok(Some(typed.into()));
         }
@@ -154,7 +154,7 @@ impl Comparison {
 
     /// The merged value as far as it is settled, for the user to complete.
     pub fn settled_text(&self, draft: &Draft) -> String {
-        let settled = |(result, row): (Option<Cell>, &Row)| match (result, draft.choice(row)) {
+        let settled = |(result, row): (Option<Cell>, &MergeRow)| match (result, draft.choice(row)) {
             (Some(cell), _) => cell,
             // The row is open because this is not yet valid JSON.
             (None, Some(Choice::Typed(text))) => Some(text.clone()),

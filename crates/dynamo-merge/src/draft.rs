@@ -1,6 +1,6 @@
 //! What the user has chosen in the merge table.
 
-use super::row::Row;
+use super::row::MergeRow;
 use crate::json::{Matching, items, quoted, unquoted};
 
 /// A way to merge.
@@ -93,7 +93,7 @@ impl Draft {
     }
 
     /// The choice that was made for a row.
-    pub fn choice(&self, row: &Row) -> Option<&Choice> {
+    pub fn choice(&self, row: &MergeRow) -> Option<&Choice> {
         self.rows.iter().find(|it| it.0 == row.id).map(|it| &it.1)
     }
 

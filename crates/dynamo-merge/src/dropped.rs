@@ -8,7 +8,7 @@ use super::draft::{Draft, Start};
 use super::effects::{Change, Edit, loss};
 use super::lists::List;
 use super::prose::words;
-use super::row::{Cell, Row, RowKind};
+use super::row::{Cell, MergeRow, RowKind};
 
 /// So many lists are compared in their other ways, each of which needs a new table.
 const MOST_LISTS: usize = 4;
@@ -54,7 +54,7 @@ fn has_any(lost: &[Vec<String>], list: &List) -> bool {
 impl Comparison {
     /// For each row, the changes that its result lacks.
     fn lost_changes(&self, draft: &Draft) -> Vec<Vec<String>> {
-        let lost = |(row, result): (&Row, Option<Cell>)| {
+        let lost = |(row, result): (&MergeRow, Option<Cell>)| {
             let Some(result) = result else { return Vec::new() };
             let mut verdict = self.verdict(row, &result);
             // The table shows what a value of the user's own replaces, but a result has to say it.
@@ -70,7 +70,7 @@ impl Comparison {
 }
 
 /// Whether a result that no sibling has still accounts for a change: it has all of its words.
-fn includes(row: &Row, result: &Cell, change: &Change) -> bool {
+fn includes(row: &MergeRow, result: &Cell, change: &Change) -> bool {
     if change.edit == Edit::Removed {
         return row.kind == RowKind::Words;
     }

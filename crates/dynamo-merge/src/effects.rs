@@ -5,7 +5,7 @@ use itertools::Itertools;
 
 use super::comparison::Comparison;
 use super::numbers::{are_equal, number, sum};
-use super::row::{Cell, Row, RowKind, shortened};
+use super::row::{Cell, MergeRow, RowKind, shortened};
 
 /// How a sibling came to its cell.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -34,7 +34,7 @@ pub(crate) struct Change {
 
 impl Change {
     /// By how much it changed a number, with the sign.
-    pub(crate) fn step(&self, row: &Row) -> Option<String> {
+    pub(crate) fn step(&self, row: &MergeRow) -> Option<String> {
         let step = sum(&[(1, number(&row.cells[self.column])?), (-1, number(&self.before)?)])?;
         Some(step.strip_prefix('-').map_or_else(|| format!("+{step}"), |it| format!("−{it}")))
     }
@@ -68,7 +68,7 @@ impl Comparison {
     /// The cells of the latest common ancestors of two siblings.
     pub(super) fn bases<'a>(
         &self,
-        row: &'a Row,
+        row: &'a MergeRow,
         one: usize,
         other: usize,
     ) -> impl Iterator<Item = &'a Cell> {
@@ -77,7 +77,7 @@ impl Comparison {
     }
 
     /// The changes in a row. Without the ancestor, whatever a sibling has may be a change.
-    pub(crate) fn changes(&self, row: &Row) -> Vec<Change> {
+    pub(crate) fn changes(&self, row: &MergeRow) -> Vec<Change> {
         let siblings = &row.cells[..self.ancestry.siblings.len()];
         let is_agreed = siblings.iter().all_equal();
         // Most of many siblings have the same cell, and so the same rivals.
@@ -96,7 +96,7 @@ impl Comparison {
 
     fn change(
         &self,
-        row: &Row,
+        row: &MergeRow,
         column: usize,
         rivals: &[usize],
         is_agreed: bool,
@@ -131,7 +131,7 @@ impl Comparison {
     }
 
     /// Judges the result of a row.
-    pub fn verdict(&self, row: &Row, result: &Cell) -> RowVerdict {
+    pub fn verdict(&self, row: &MergeRow, result: &Cell) -> RowVerdict {
         let total = number(result).and_then(|it| Some(are_equal(it, &self.total(row)?)));
         let mut verdict = RowVerdict { is_total: total == Some(true), ..RowVerdict::default() };
         verdict.miscount = self.miscount(row, result).filter(|_| total == Some(false));
@@ -154,12 +154,12 @@ impl Comparison {
     }
 }
 
-fn quote(row: &Row, cell: &Cell) -> Option<String> {
+fn quote(row: &MergeRow, cell: &Cell) -> Option<String> {
     let text = row.show(cell).filter(|_| row.kind != RowKind::Item)?;
     Some(format!("“{}”", shortened(&text)))
 }
 
-pub(super) fn loss(row: &Row, change: &Change) -> Loss {
+pub(super) fn loss(row: &MergeRow, change: &Change) -> Loss {
     let (who, subject) = (change.author, row.subject());
     let new = quote(row, &row.cells[change.column]);
     let sentence = match (change.edit, new) {

@@ -17,7 +17,7 @@ pub use notation::Notation;
 const DEEPEST: usize = 24;
 
 /// A field or an item.
-pub struct Entry<'a> {
+pub struct JsonEntry<'a> {
     /// What identifies it in another version.
     pub name: String,
     /// The name and colon of a field, as written.
@@ -32,10 +32,10 @@ pub fn offset(text: &str, part: &str) -> usize {
 }
 
 /// The fields of an object, in their order. A map would reorder them and hide duplicates.
-pub fn fields(text: &str) -> Option<Vec<Entry<'_>>> {
+pub fn fields(text: &str) -> Option<Vec<JsonEntry<'_>>> {
     struct InOrder<'a>(&'a str);
     impl<'a> Visitor<'a> for InOrder<'a> {
-        type Value = Vec<Entry<'a>>;
+        type Value = Vec<JsonEntry<'a>>;
 
         fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
             f.write_str("an object")
@@ -46,7 +46,7 @@ pub fn fields(text: &str) -> Option<Vec<Entry<'_>>> {
             while let Some((name, value)) = map.next_entry::<&RawValue, &RawValue>()? {
                 let (name, value) = (name.get(), value.get());
                 let prefix = &self.0[offset(self.0, name)..offset(self.0, value)];
-                fields.push(Entry { name: unquoted(name), prefix, value });
+                fields.push(JsonEntry { name: unquoted(name), prefix, value });
             }
             Ok(fields)
         }

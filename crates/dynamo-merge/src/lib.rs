@@ -42,7 +42,7 @@ pub use line::{CardLine, Phrase, Reading, Remedy, Warning, Wording};
 pub use lists::{Content, List};
 pub use migration::migrated;
 pub use plain::ITEMS;
-pub use row::Row;
+pub use row::MergeRow;
 
 #[cfg(test)]
 mod laws;

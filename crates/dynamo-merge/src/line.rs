@@ -1,6 +1,6 @@
 //! A line that runs across the cards of a merge: what each sibling and the result say in it.
 
-use super::row::{Cell, Row, RowKind};
+use super::row::{Cell, MergeRow, RowKind};
 
 /// One line of every card.
 #[derive(Clone, Default)]
@@ -103,7 +103,7 @@ impl Phrase {
     }
 
     /// A cell as its card shows it.
-    pub(super) fn of(row: &Row, cell: &Cell) -> Phrase {
+    pub(super) fn of(row: &MergeRow, cell: &Cell) -> Phrase {
         let name = &row.name;
         match (row.kind, cell, row.show(cell)) {
             (_, None, _) if name.is_empty() => Phrase::description("key deleted"),
@@ -118,7 +118,7 @@ impl Phrase {
     }
 
     /// The result of a row that is open.
-    pub(super) fn open(row: &Row) -> Phrase {
+    pub(super) fn open(row: &MergeRow) -> Phrase {
         match row.is_editable() {
             true => Phrase::description("choose or type").placed(row, &None),
             false if row.is_key() => Phrase::description("kept or deleted?"),
@@ -127,7 +127,7 @@ impl Phrase {
     }
 
     /// Puts the name of its field before a value, or the white space before its words.
-    fn placed(mut self, row: &Row, cell: &Cell) -> Phrase {
+    fn placed(mut self, row: &MergeRow, cell: &Cell) -> Phrase {
         if !row.name.is_empty() {
             self.before = format!("{}: ", row.name);
         } else if let Some(words) =

@@ -6,7 +6,7 @@ use super::comparison::Comparison;
 use super::draft::{Choice, Draft, Rule};
 use super::effects::{Change, Edit, Loss};
 use super::line::{CardLine, Phrase, Remedy, Warning, Wording};
-use super::row::{Cell, Doubt, Heading, Row, RowKind, shortened};
+use super::row::{Cell, Doubt, Heading, MergeRow, RowKind, shortened};
 use super::table::{Outline, Place};
 use super::{card_order, folds, sentences};
 
@@ -36,7 +36,7 @@ impl Comparison {
         for place in places {
             let line = match place {
                 Place::Heading(heading) => Some(self.heading(heading, &results)),
-                Place::Row(at) => self.line(draft, at, &results),
+                Place::MergeRow(at) => self.line(draft, at, &results),
             };
             line_of_place.push(line.is_some().then_some(lines.len()));
             lines.extend(line);
@@ -171,7 +171,7 @@ impl Comparison {
         Some(line)
     }
 
-    fn judge(&self, row: &Row, result: &Cell, line: &mut CardLine) {
+    fn judge(&self, row: &MergeRow, result: &Cell, line: &mut CardLine) {
         let verdict = self.verdict(row, result);
         if let Some(phrase) = &mut line.result {
             if verdict.is_total {
@@ -197,7 +197,7 @@ fn is_kept(within: Option<usize>, results: &[Option<Cell>]) -> bool {
 }
 
 /// What a sibling did. A comparison without the ancestor has no such changes.
-fn note(row: &Row, change: &Change, has_total: bool) -> String {
+fn note(row: &MergeRow, change: &Change, has_total: bool) -> String {
     let before = shortened(&row.show(&change.before).unwrap_or("empty".into()));
     match (change.edit, change.step(row)) {
         _ if row.is_key() => String::new(),

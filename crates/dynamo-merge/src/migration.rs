@@ -10,7 +10,7 @@ use super::draft::Draft;
 use super::fingerprint;
 use super::lists::Content;
 use super::plain::{ITEMS, WORDS};
-use super::row::{Row, RowKind};
+use super::row::{MergeRow, RowKind};
 use crate::json::{Matching, Notation, unquoted};
 
 /// The draft with the same choices. One of this release is returned as it is.
@@ -110,7 +110,7 @@ fn with_whole_items(mut draft: Draft, table: &Comparison) -> Draft {
 }
 
 /// The IDs of those pieces of an item that exactly the siblings with the item have.
-fn released_ids(row: &Row, siblings: &[Vec<&str>]) -> Vec<u64> {
+fn released_ids(row: &MergeRow, siblings: &[Vec<&str>]) -> Vec<u64> {
     let cells = &row.cells[..siblings.len()];
     let mut pieces = released_items(&row.name);
     pieces.retain(|piece| {

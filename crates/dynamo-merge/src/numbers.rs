@@ -3,7 +3,7 @@
 use dynamo_core::Value;
 
 use super::comparison::Comparison;
-use super::row::{Cell, Row, shortened};
+use super::row::{Cell, MergeRow, shortened};
 use crate::json::is_number;
 
 /// The number in a cell.
@@ -13,7 +13,7 @@ pub(super) fn number(cell: &Cell) -> Option<&str> {
 
 impl Comparison {
     /// The siblings that have a number in a row, and an ancestor in common with another.
-    fn counters(&self, row: &Row) -> Vec<usize> {
+    fn counters(&self, row: &MergeRow) -> Vec<usize> {
         let mut columns = self.options(row);
         columns.retain(|it| {
             let is_related = || self.ancestry.bases[*it].iter().any(|bases| !bases.is_empty());
@@ -23,7 +23,7 @@ impl Comparison {
     }
 
     /// Whether two siblings have each changed a number, even to the same value.
-    pub(crate) fn is_contested(&self, row: &Row) -> bool {
+    pub(crate) fn is_contested(&self, row: &MergeRow) -> bool {
         let columns = self.counters(row);
         let both_changed = |one: usize, other: usize| {
             let is_old = |base: &Cell| *base != row.cells[one] && *base != row.cells[other];
@@ -33,7 +33,7 @@ impl Comparison {
     }
 
     /// A contested number with every change added once.
-    pub fn total(&self, row: &Row) -> Option<String> {
+    pub fn total(&self, row: &MergeRow) -> Option<String> {
         let columns = self.is_contested(row).then(|| self.counters(row))?;
         let mut terms = Vec::new();
         for (at, column) in columns.iter().enumerate() {
@@ -47,7 +47,7 @@ impl Comparison {
     }
 
     /// What a result other than the total loses. Only the user knows whether it is a counter.
-    pub(super) fn miscount(&self, row: &Row, result: &Cell) -> Option<String> {
+    pub(super) fn miscount(&self, row: &MergeRow, result: &Cell) -> Option<String> {
         let (total, result) = (self.total(row)?, number(result)?);
         let (mut kept, mut lost) = (Vec::new(), Vec::new());
         for change in self.changes(row) {

@@ -39,7 +39,7 @@ pub(crate) enum Doubt {
 
 /// A part of the value.
 #[derive(Debug)]
-pub struct Row {
+pub struct MergeRow {
     /// A hash of its label and of the siblings' cells, so that a choice never moves to another row.
     pub id: u64,
     /// Empty for the whole value.
@@ -61,7 +61,7 @@ pub struct Row {
     pub(super) doubt: Option<Doubt>,
 }
 
-/// The name of a nested object or array. Its fields are those of a [`Row`].
+/// The name of a nested object or array. Its fields are those of a [`MergeRow`].
 pub(crate) struct Heading {
     pub label: String,
     pub name: String,
@@ -69,7 +69,7 @@ pub(crate) struct Heading {
     pub within: Option<usize>,
 }
 
-impl Row {
+impl MergeRow {
     pub(super) fn has(&self, column: usize) -> bool {
         self.cells[column].is_some()
     }

@@ -11,7 +11,7 @@ use itertools::Itertools;
 use super::comparison::Comparison;
 use super::draft::{Draft, Rule, Start};
 use super::plain::{ITEMS, can_be_united};
-use super::row::{Cell, Doubt, Row};
+use super::row::{Cell, Doubt, MergeRow};
 use crate::json::syntax_error;
 
 impl Comparison {
@@ -93,7 +93,7 @@ impl Comparison {
         let row = &self.rows()[at];
         let changes = self.changes(row);
         let cell = changes.iter().map(|it| &row.cells[it.column]).max()?;
-        let is_inside = |inner: &&Row| {
+        let is_inside = |inner: &&MergeRow| {
             std::iter::successors(inner.within, |it| self.rows()[*it].within).any(|it| it == at)
         };
         let mut inner_rows = self.rows()[at + 1..].iter().take_while(is_inside);

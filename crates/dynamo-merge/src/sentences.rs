@@ -3,14 +3,14 @@
 
 use super::line::{CardLine, Phrase};
 use super::prose::words;
-use super::row::{Row, RowKind};
+use super::row::{MergeRow, RowKind};
 
 /// A longer sentence continues in the next line, so that a choice stays small; in bytes.
 const LONGEST: usize = 120;
 
 /// Moves unchanged words into the lines of the differences beside them, and gives each remaining
 /// sentence a line. Other kinds of rows stay as they are.
-pub(crate) fn reflow(lines: Vec<CardLine>, rows: &[Row]) -> Vec<CardLine> {
+pub(crate) fn reflow(lines: Vec<CardLine>, rows: &[MergeRow]) -> Vec<CardLine> {
     let text_of = |line: &CardLine| {
         let row = &rows[line.row?];
         let cells = if line.is_essential { &row.cells } else { &row.cells[..line.sides.len()] };

@@ -17,17 +17,17 @@ use super::lists::Lists;
 use super::order::moved;
 use super::prose::{self, Run};
 use super::replacements::{self, Fork};
-use super::row::{Cell, Doubt, Heading, Row, RowKind, shortened};
+use super::row::{Cell, Doubt, Heading, MergeRow, RowKind, shortened};
 use super::separators::Style;
 use crate::json;
-use crate::json::{Entry, Matching, Notation, canonical, syntax_error, unquoted};
+use crate::json::{JsonEntry, Matching, Notation, canonical, syntax_error, unquoted};
 
 /// Values that are nested deeper than this are chosen as a whole.
 const DEEPEST: usize = 8;
 
 /// A row for each part of a value, and a column for each version.
 pub(crate) struct Table {
-    pub rows: Vec<Row>,
+    pub rows: Vec<MergeRow>,
     pub lists: Lists,
     pub text_rule: TextRule,
     /// What the ancestor shows, if the value is a plain text and the user has not said how to read it.
@@ -129,7 +129,7 @@ impl Table {
         let Path { label, name, depth, indent, within, .. } = path.clone();
         let id = fingerprint::of_row(&label, &cells[..self.siblings], &self.ids);
         self.ids.insert(id);
-        self.rows.push(Row {
+        self.rows.push(MergeRow {
             id,
             label,
             follows_words: false,
@@ -266,7 +266,7 @@ impl Table {
         &mut self,
         notation: Notation,
         matching: Option<Matching>,
-        lists: &[Vec<Entry<'_>>],
+        lists: &[Vec<JsonEntry<'_>>],
         texts: &[Option<&str>],
         path: &Path,
     ) -> Entries {
@@ -330,7 +330,10 @@ impl Table {
 }
 
 /// The items of each array if there is a `matching`, and otherwise the fields of each object.
-fn json_entries<'a>(matching: Option<&Matching>, texts: &[Option<&'a str>]) -> Vec<Vec<Entry<'a>>> {
+fn json_entries<'a>(
+    matching: Option<&Matching>,
+    texts: &[Option<&'a str>],
+) -> Vec<Vec<JsonEntry<'a>>> {
     let lists = texts.iter().map(|text| match matching {
         Some(matching) => Some(matching.entries(&json::items((*text)?)?)),
         None => json::fields((*text)?),

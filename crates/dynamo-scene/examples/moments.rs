@@ -30,10 +30,10 @@ fn main() -> Result<(), Box<dyn Error>> {
         let first = view.requests.values().next().map(|request| request.started.key.clone());
         let key = option("key").and_then(|key| Key::new(key).ok()).or(first);
         let pick = option("pick").and_then(|name| Pick::named(&PickName::new(name)?, key.as_ref()));
-        let eyes =
+        let viewed_node =
             option("eyes").and_then(|it| it.trim_start_matches('n').parse().ok()).map(NodeId);
         let items =
-            Drawing { eyes, focus: key.as_ref(), pick: pick.as_ref(), ..Drawing::of(&view) }
+            Drawing { viewed_node, focus: key.as_ref(), pick: pick.as_ref(), ..Drawing::of(&view) }
                 .items();
         let picture = svg::document(&items, &name, STYLE);
         fs::write(Path::new(folder).join(format!("{name}-{millis}.svg")), picture)?;

@@ -112,7 +112,7 @@ pub struct Drawing<'a> {
     /// The size of the picture.
     pub size: Size,
     /// The node whose local view is drawn.
-    pub eyes: Option<NodeId>,
+    pub viewed_node: Option<NodeId>,
     /// The key whose versions are shown.
     pub focus: Option<&'a Key>,
     /// The selection.
@@ -176,7 +176,7 @@ impl<'a> Drawing<'a> {
         Drawing {
             view,
             size: Size::default(),
-            eyes: None,
+            viewed_node: None,
             focus: None,
             pick: None,
             trail: None,
@@ -249,17 +249,19 @@ impl<'a> Drawing<'a> {
                 .map(|it| paint_overview(*it, &scene, overview, &mut board))
                 .collect();
         }
-        let eyes = self.eyes.filter(|eyes| view.nodes.contains_key(eyes));
-        let differences = eyes.map(|it| belief::differences(view, it, focus)).unwrap_or_default();
-        let believed = eyes.map(|it| belief::believed(view, it));
+        let viewed_node =
+            self.viewed_node.filter(|viewed_node| view.nodes.contains_key(viewed_node));
+        let differences =
+            viewed_node.map(|it| belief::differences(view, it, focus)).unwrap_or_default();
+        let believed = viewed_node.map(|it| belief::believed(view, it));
         let view = believed.as_ref().unwrap_or(view);
         let kept = last.0.take().filter(|_| wanted == [Layer::Messages]);
         let (plan, taken, texts) = match kept {
             Some(Placed { plan, taken, texts }) => (plan, Some(taken), texts),
             None => (Plan::of(view, self.size), None, OnceCell::new()),
         };
-        let has_power = has_power && eyes.is_none();
-        let plain = Scene::of(view, &plan, eyes, focus, pick);
+        let has_power = has_power && viewed_node.is_none();
+        let plain = Scene::of(view, &plan, viewed_node, focus, pick);
         let Drawing { quorums, discards, has_contexts, is_animated, .. } = *self;
         let scene = Scene {
             texts,
@@ -287,7 +289,7 @@ impl<'a> Drawing<'a> {
         let is_of_other_request = |trail: &Trail| {
             trail.request.zip(self.size.explained).is_some_and(|(own, explained)| own != explained)
         };
-        let trail = match self.trail.filter(|_| eyes.is_none()) {
+        let trail = match self.trail.filter(|_| viewed_node.is_none()) {
             _ if !is_followed || scene.compares_quorums() => &Trail::default(),
             Some(trail) if trail.is_overtaken(view) || is_of_other_request(trail) => {
                 &trail.repairs()

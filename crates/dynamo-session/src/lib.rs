@@ -12,13 +12,13 @@
 //! | `Document` | The open script with its branches and its run. Storage, Undo and grading act on it. |
 //! | `Activity` | What that run is part of: free play, the tour, an example or a lesson |
 //! | `Selection` | What the user looks at. It never changes the document. |
-//! | `Look` | A mode of the stage, and the view beside it. A step can store one. |
+//! | `Arrangement` | A mode of the stage, and the view beside it. A step can store one. |
 //! | `WhatIf` | The settings, or the missing faults, under which a run is replayed and compared with itself |
 //! | Variant | Such a replay under traffic. Its commands keep their times, so it plays beside the user's run and gets each new command. Without traffic they keep their order (`OpenReplay`). |
 //! | Pictured run | The run on screen: the document's, or its variant while "Why?" explains that |
 //! | `Shown` | The pictured run at the playhead, with the selection: the props of a panel |
 //! | `RingData` | All that one ring is drawn from, on the page or in an exported picture |
-//! | `Rest` | The moment and the cluster's state at the end of the playing action. The next click applies there. |
+//! | `NextTurn` | The moment and the cluster's state at the end of the playing action. The next click applies there. |
 //! | `Offers` | What the activity allows, such as ready-made commands (shortcuts) or texts that say what will happen (spoilers) |
 //! | `Surface` | What the page, an embed or a printout allows, such as commands, the search, or Present and the pencil on the time bar |
 //!
@@ -100,7 +100,7 @@
 //!   viewer has seen. Events that the mode does not draw get no playback time
 //!   (`schedule/highlights.rs`).
 //! - **Taking turns.** Clicks are not queued. If the user clicks while an action plays, the session
-//!   jumps to the end of that action (`Rest`) and applies the click there. The picture then catches
+//!   jumps to the end of that action (`NextTurn`) and applies the click there. The picture then catches
 //!   up (`document/player/lag.rs`). Controls read the state at that end (`Shown::in_turn`), but
 //!   results appear only when the picture reaches them.
 //! - **Presenting** shows a copy that is never stored (`session/lecture.rs`).

@@ -1,6 +1,6 @@
 //! The selection: what the user is looking at.
 
-pub mod look;
+pub mod arrangement;
 pub mod opening;
 pub mod panel;
 pub mod step_view;
@@ -20,7 +20,7 @@ use dynamo_merge::Draft;
 use dynamo_sim::Moment;
 
 use crate::merge::Merging;
-use crate::selection::look::Look;
+use crate::selection::arrangement::Arrangement;
 use crate::selection::panel::{Inspection, Panel};
 use crate::selection::tool::Tool;
 use crate::trace::shared::Viewer;
@@ -50,7 +50,7 @@ pub struct Selection {
     /// What the text under the pointer refers to. The ring highlights it.
     pub lit: Option<Pick>,
     /// The node whose local view the ring shows. Without one, it shows the actual state.
-    pub eyes: Option<NodeId>,
+    pub viewed_node: Option<NodeId>,
     /// What the open explanation answers.
     pub why: Option<why::Asked>,
     /// The live view that the user, a lesson or a link has chosen.
@@ -124,7 +124,7 @@ impl Selection {
     /// Shows the local view of a node, or the actual state.
     pub(super) fn view_from(&mut self, node: Option<NodeId>) {
         self.show_mode(if node.is_some() { Mode::Key } else { self.mode });
-        self.eyes = node;
+        self.viewed_node = node;
     }
 
     /// Opens the merge table, and closes what would cover it.
@@ -158,13 +158,13 @@ impl Selection {
     }
 
     /// How the run is shown.
-    pub fn look(&self) -> Look {
-        Look { mode: self.mode, view: self.view, enlarged: self.enlarged }
+    pub fn arrangement(&self) -> Arrangement {
+        Arrangement { mode: self.mode, view: self.view, enlarged: self.enlarged }
     }
 
-    pub(super) fn show(&mut self, look: Look) {
-        self.show_mode(look.mode);
-        (self.view, self.enlarged) = (look.view, look.enlarged);
+    pub(super) fn show(&mut self, arrangement: Arrangement) {
+        self.show_mode(arrangement.mode);
+        (self.view, self.enlarged) = (arrangement.view, arrangement.enlarged);
         self.is_enlarged_by_user = self.has_user_enlarged();
     }
 
@@ -172,7 +172,7 @@ impl Selection {
     pub(super) fn show_mode(&mut self, mode: Mode) {
         if mode != self.mode {
             self.pick.take_if(|pick| !matches!(pick, Pick::Node(_)));
-            (self.mode, self.eyes, self.why, self.is_typed) = (mode, None, None, false);
+            (self.mode, self.viewed_node, self.why, self.is_typed) = (mode, None, None, false);
             self.view = self.view.map(|it| it.in_mode(mode));
         }
     }

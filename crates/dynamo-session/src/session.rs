@@ -52,7 +52,7 @@ use dynamo_sim::{Moment, View};
 use crate::commands::forms::PutOptions;
 use crate::course::gradebook::Gradebook;
 use crate::document::history::Trail;
-use crate::document::player::{Habits, Player, Speed};
+use crate::document::player::{Player, Preferences, Speed};
 use crate::document::reminders::Reminders;
 use crate::document::replay::OpenReplay;
 use crate::document::{Document, Edit, Handle};
@@ -81,7 +81,7 @@ pub(crate) use replay::VALUES_STAY;
 pub use select::Select;
 pub use stored::Stored;
 pub use tour::Touring;
-pub(crate) use turns::Rest;
+pub(crate) use turns::NextTurn;
 pub use unstored::Unstored;
 pub use why::Explain;
 
@@ -129,7 +129,7 @@ impl Deref for Session {
 #[derive(Clone, Debug, Default, PartialEq)]
 struct User {
     grades: Gradebook,
-    habits: Habits,
+    preferences: Preferences,
     put_options: PutOptions,
     /// Whether they have been told how to interrupt an action.
     has_had_advice: bool,
@@ -150,10 +150,10 @@ struct User {
 #[derive(Clone, Debug, Default, PartialEq)]
 struct Pending {
     loading: loading::Loading,
-    rest: Option<Rc<Rest>>,
+    rest: Option<Rc<NextTurn>>,
     has_advice: bool,
     /// Whether the user's own command is playing. The steps that it passes leave the mode alone.
-    keeps_look: bool,
+    keeps_arrangement: bool,
     race: Option<Rc<race::Race>>,
     replay: Option<Rc<OpenReplay>>,
     get_to_merge: Option<merge::GetToMerge>,
@@ -350,7 +350,7 @@ impl Session {
 
     /// The chosen speed.
     pub fn speed(&self) -> Speed {
-        self.user.habits.speed
+        self.user.preferences.speed
     }
 
     /// The mode of the stage.

@@ -36,9 +36,9 @@ use itertools::Itertools;
 use crate::merge::Merging;
 use crate::selection::step_view::StepView;
 use crate::selection::why::Why;
-use crate::session::Rest;
+use crate::session::NextTurn;
 use crate::shown::health::Report;
-use crate::shown::pair::Beside;
+use crate::shown::pair::SecondRun;
 use crate::status::ClusterStatus;
 use crate::trace::index::key_or_first;
 use crate::trace::shared::{SharedRun, Viewer};
@@ -68,19 +68,19 @@ pub struct Shown {
     /// When the user last chose Gossip.
     pub entered: Moment,
     /// The node whose view is shown. Without one, the actual state is shown.
-    pub eyes: Option<NodeId>,
+    pub viewed_node: Option<NodeId>,
     /// The open merge table, while its client holds the siblings.
     pub merging: Option<Merging>,
     /// The open explanation.
     pub why: Option<Rc<Why>>,
     /// The second run, if two runs are compared.
-    pub comparison: Option<Rc<Beside>>,
+    pub comparison: Option<Rc<SecondRun>>,
     /// What clients have experienced, if the run has a workload.
     pub report: Option<Rc<Report>>,
     /// What the step of a lesson asks the views to show.
     pub step_view: Rc<StepView>,
     /// Where a button applies, unless that is the current moment.
-    pub rest: Option<Rc<Rest>>,
+    pub next_turn: Option<Rc<NextTurn>>,
     /// What is wrong with the cluster. Only free play has it.
     pub status: Option<Rc<ClusterStatus>>,
 }
@@ -97,12 +97,12 @@ impl PartialEq for Shown {
             && self.focus == other.focus
             && self.pick == other.pick
             && self.viewer() == other.viewer()
-            && self.eyes == other.eyes
+            && self.viewed_node == other.viewed_node
             && self.merging == other.merging
             && self.comparison == other.comparison
             && self.report == other.report
             && self.step_view == other.step_view
-            && self.rest == other.rest
+            && self.next_turn == other.next_turn
             && self.status == other.status
             && same_why(self.why.as_ref(), other.why.as_ref())
     }
@@ -119,9 +119,14 @@ fn same_why(one: Option<&Rc<Why>>, other: Option<&Rc<Why>>) -> bool {
 impl Shown {
     /// The run where a button applies. Controls take their targets and values from there.
     pub fn in_turn(&self) -> Shown {
-        let Some(rest) = &self.rest else { return self.clone() };
-        let run = rest.document.run.clone();
-        Shown { events: run.events_at(rest.moment), view: rest.view().clone(), run, ..self.clone() }
+        let Some(next_turn) = &self.next_turn else { return self.clone() };
+        let run = next_turn.document.run.clone();
+        Shown {
+            events: run.events_at(next_turn.moment),
+            view: next_turn.view().clone(),
+            run,
+            ..self.clone()
+        }
     }
 
     /// Whether nothing has been stored, lost or returned since an earlier state, as right after a
@@ -281,7 +286,7 @@ pub struct Side {
 }
 
 /// Both runs, in the order in which they are drawn.
-pub fn sides(shown: &Shown, beside: &Beside) -> [Side; 2] {
+pub fn sides(shown: &Shown, beside: &SecondRun) -> [Side; 2] {
     let name = words::run_name(&shown.tree, shown.place);
     let here = Side { name, view: shown.view.clone(), is_shown: true };
     let name = words::run_name(&shown.tree, beside.place);

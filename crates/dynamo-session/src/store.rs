@@ -194,7 +194,7 @@ impl Store {
 
     fn press(&mut self, actions: Vec<Action>, rejections: Rejections) -> Reply {
         // The button Stop dismisses the notice of the progress.
-        if matches!(actions[..], [Action::Quiet(PROGRESS_NOTICE)]) {
+        if matches!(actions[..], [Action::DismissNotice(PROGRESS_NOTICE)]) {
             self.stop();
             return Reply::Applied;
         }

@@ -111,7 +111,7 @@ fn a_value_that_is_set_after_the_traffic_is_no_part_of_the_name() {
 fn several_changes_of_the_quorum_are_offered_together() {
     let own = busy(FIVE, "at 1s set r=1\nat 1s set mode=strict");
     let offer = own.replay_offer(&view(&own)).expect("an offer");
-    assert_eq!(offer.premise.name(), "R = 1, strict quorum");
+    assert_eq!(offer.what_if.name(), "R = 1, strict quorum");
 }
 
 #[test]
@@ -141,9 +141,9 @@ fn continuing_keeps_the_chosen_period() {
 fn a_replay_of_one_request_shows_its_key() {
     let own = busy(FIVE, "");
     for request in view(&own).requests.values() {
-        let mut premise = compared_with("strict");
-        premise.request = Some(request.started.request);
-        let compared = own.reduce(Replaying::Open(premise));
+        let mut what_if = compared_with("strict");
+        what_if.request = Some(request.started.request);
+        let compared = own.reduce(Replaying::Open(what_if));
         assert_eq!(compared.selection.focus.as_ref(), Some(&request.started.key));
     }
 }
@@ -181,14 +181,14 @@ fn a_comparison_that_lacks_a_node_or_a_zone_is_refused_or_ended() {
 fn links_embed_code_and_reloads_keep_any_comparison() {
     let own = busy(FIVE, "");
     let compared = replayed(&own, &[("n", "5"), ("r", "3"), ("loss", "0.1"), ("late", "1s")]);
-    let premise = Some(compared.document.variant().expect("a comparison"));
+    let what_if = Some(compared.document.variant().expect("a comparison"));
     for link in [fragment(&compared), embedded_fragment(&compared)] {
         let hash = format!("#{}", link.expect("a link"));
         let opened = with_options(Session::default().reduce(asked(&hash).expect("a run")), &hash);
-        assert_eq!(opened.document.variant(), premise);
+        assert_eq!(opened.document.variant(), what_if);
     }
     let stored = Screen::of(&compared).to_string();
-    assert_eq!(Screen::parse(&stored).restore_look(own.clone()).document.variant(), premise);
+    assert_eq!(Screen::parse(&stored).restore_arrangement(own.clone()).document.variant(), what_if);
     assert_says(&notice(&with_options(own, "#compare=r1")), "There is no comparison “r1”");
 }
 

@@ -3,7 +3,7 @@
 use dynamo_core::NodeId;
 use dynamo_session::commands::node_menu::items;
 use dynamo_session::session::Session;
-use dynamo_session::shown::log::Entry;
+use dynamo_session::shown::log::LogEntry;
 use dynamo_session::shown::phrase::{Part, Phrase};
 use dynamo_session::shown::{Shown, node};
 use dynamo_sim::TraceEvent;
@@ -23,7 +23,7 @@ fn log(shown: &Shown) -> Vec<Phrase> {
         matches!(shown.run.get().trace().get(id).unwrap().event, TraceEvent::CommandRefused { .. })
     };
     let ids = (0..shown.events as u32).map(EventId).filter(|id| !is_rejected(*id));
-    let entries = ids.filter_map(|id| Some(Entry::of(shown, &shown.run.row_of(id)?.row)));
+    let entries = ids.filter_map(|id| Some(LogEntry::of(shown, &shown.run.row_of(id)?.row)));
     entries.flat_map(|entry| [entry.what, entry.note]).collect()
 }
 

@@ -130,7 +130,7 @@ fn links_reloads_and_embed_code_keep_the_period() {
         assert_eq!(with_options(begun(&code), &code).period(), session.period());
 
         let stored = Screen::parse(&Screen::of(&session).to_string());
-        assert_eq!(counted(&stored.restore_look(at(5))), counted(&session));
+        assert_eq!(counted(&stored.restore_arrangement(at(5))), counted(&session));
     }
 }
 

@@ -161,8 +161,8 @@ fn the_ring_names_fallbacks_from_the_put_on_and_uses_plain_words() {
 #[test]
 fn the_ring_keeps_the_stage_for_read_repair_and_for_the_summary() {
     assert_eq!(
-        stops(Chapter::Repair)[2].selection.look(),
-        stops(Chapter::Repair)[1].selection.look()
+        stops(Chapter::Repair)[2].selection.arrangement(),
+        stops(Chapter::Repair)[1].selection.arrangement()
     );
     let last = stops(Chapter::Gossip).pop().expect("a stop");
     assert_eq!(last.mode(), Mode::Key);

@@ -19,17 +19,17 @@ const DOG: &str = "c1 put pet dog";
 const CAT: &str = "c1 put pet cat";
 const GET: &str = "c1 get pet";
 
-fn premise(fields: &[(&'static str, &str)]) -> WhatIf {
+fn what_if(fields: &[(&'static str, &str)]) -> WhatIf {
     WhatIf::new(fields.iter().map(|(name, value)| (*name, value.to_string())).collect())
 }
 
-fn replayed(session: &Session, premise: WhatIf) -> Session {
-    session.reduce(Replaying::Open(premise)).reduce(Replaying::Simulate)
+fn replayed(session: &Session, what_if: WhatIf) -> Session {
+    session.reduce(Replaying::Open(what_if)).reduce(Replaying::Simulate)
 }
 
 /// Presses the button that a change of the quorum offers.
 fn offered(session: &Session) -> Session {
-    replayed(session, session.replay_offer(&view(session)).expect("an offer").premise)
+    replayed(session, session.replay_offer(&view(session)).expect("an offer").what_if)
 }
 
 fn opening(session: &Session) -> String {
@@ -64,7 +64,7 @@ fn one_patient_client_gets_no_siblings_from_a_replay_whose_quorums_overlap() {
         session = after(&session, submitted(GET));
         let (r, w) = dice.pick(&[("1", "3"), ("2", "2"), ("2", "3"), ("3", "1"), ("3", "3")]);
         let fields = [("r", r), ("w", w), ("disk-write", dice.pick(&["100us", "5ms"]))];
-        let adopted = replayed(&session, premise(&fields)).reduce(Replaying::Adopt);
+        let adopted = replayed(&session, what_if(&fields)).reduce(Replaying::Adopt);
         let _case = Case(script(&adopted));
         assert_eq!(view(&adopted).quorum().w().to_string(), w);
         assert!(most_siblings(&adopted) <= 1);
@@ -78,7 +78,7 @@ fn a_client_waits_for_its_own_response_although_the_user_has_not_waited_for_the_
         session = session.reduce(aimed(line)).reduce(Playback::Pause);
     }
     let session = after_all(&session.reduce(Playback::Toggle).reduce(Jump::ToResult), &[GET]);
-    let adopted = replayed(&session, premise(&[("w", "3")])).reduce(Replaying::Adopt);
+    let adopted = replayed(&session, what_if(&[("w", "3")])).reduce(Replaying::Adopt);
     assert_eq!(most_siblings(&adopted), 1, "{}", script(&adopted));
 }
 
@@ -86,7 +86,7 @@ fn a_client_waits_for_its_own_response_although_the_user_has_not_waited_for_the_
 fn a_race_stays_one() {
     let racing = clicked(&[DOG]).reduce(aimed(CAT)).reduce(Playback::Pause);
     let session = after(&racing, aimed("c2 put pet fish"));
-    let adopted = replayed(&session, premise(&[("w", "3")])).reduce(Replaying::Adopt);
+    let adopted = replayed(&session, what_if(&[("w", "3")])).reduce(Replaying::Adopt);
     let view = end(&adopted.document.run);
     let request = |client, operation| {
         view.requests.get(&RequestId { client: ClientId(client), operation }).expect("a put")
@@ -133,7 +133,7 @@ fn a_replay_opens_at_the_first_result_that_differs() {
 
 #[test]
 fn a_replay_that_lacks_a_node_of_a_command_is_refused() {
-    let refused = replayed(&clicked(&[DOG, "crash n5"]), premise(&[("nodes", "4")]));
+    let refused = replayed(&clicked(&[DOG, "crash n5"]), what_if(&[("nodes", "4")]));
     assert!(refused.replay().is_none());
     let notice = refused.notice.clone().expect("a notice").text;
     assert_eq!(notice, "The run with nodes=4 cannot follow “crash n5”: there is no n5.");
@@ -141,7 +141,7 @@ fn a_replay_that_lacks_a_node_of_a_command_is_refused() {
 
 #[test]
 fn without_one_it_opens_at_a_refusal_a_disk_or_the_largest_change_of_latency() {
-    let refused = replayed(&clicked(&[DOG, "join n6"]), premise(&[("nodes", "6")]));
+    let refused = replayed(&clicked(&[DOG, "join n6"]), what_if(&[("nodes", "6")]));
     assert!(opening(&refused).contains("“add n6” is refused: "), "{}", opening(&refused));
 
     let hinted = offered(&clicked(&["crash n3", "c1 put basket milk", "set mode=strict"]));
@@ -157,7 +157,7 @@ fn without_one_it_opens_at_a_refusal_a_disk_or_the_largest_change_of_latency() {
 fn a_merge_under_last_write_wins_says_that_typed_values_stay() {
     let conflict = after(&clicked(&["c1 put basket milk"]), Action::in_turn(Preset::Conflict));
     let merged = after_all(&conflict, &["c1 get basket", "c1 put basket both"]);
-    let session = replayed(&merged, premise(&[("versions", "lww")]));
+    let session = replayed(&merged, what_if(&[("versions", "lww")]));
     assert!(opening(&session).contains("instead of B and C"), "{}", opening(&session));
     assert!(Comparison::of(&session).unwrap().note.is_some());
 }
@@ -223,14 +223,14 @@ fn captions_stay_and_whatever_would_be_lost_makes_a_copy() {
     let captioned = |step: usize| {
         own.with_outline(&|outline| outline.items[step].caption = "My words".into(), false)
     };
-    let seven = premise(&[("nodes", "7"), ("seed", "9")]);
+    let seven = what_if(&[("nodes", "7"), ("seed", "9")]);
     let kept = replayed(&captioned(0), seven).reduce(Replaying::Adopt);
     assert!(script(&kept).contains("My words") && view(&kept).nodes.len() == 7);
     assert_eq!(kept.handle(), own.handle());
 
     let branched = after(&own.reduce(Playback::GoTo(0)), command("crash n1"));
     for original in [captioned(1), branched] {
-        let copy = replayed(&original, premise(&[("w", "3")])).reduce(Replaying::Adopt);
+        let copy = replayed(&original, what_if(&[("w", "3")])).reduce(Replaying::Adopt);
         assert!(copy.handle() != original.handle() && copy.has(original.handle()));
     }
 }
@@ -238,7 +238,7 @@ fn captions_stay_and_whatever_would_be_lost_makes_a_copy() {
 #[test]
 fn a_replay_that_cannot_be_made_says_why_and_changes_nothing() {
     let own = clicked(&[DOG]);
-    let failed = replayed(&own, premise(&[("nodes", "2")]));
+    let failed = replayed(&own, what_if(&[("nodes", "2")]));
     assert!(failed.replay().is_none() && failed.notice.as_ref().is_some_and(|it| it.is_error));
     assert_eq!(failed.document, own.document);
 }
@@ -256,7 +256,7 @@ fn settings_that_are_applied_together_are_undone_together() {
 fn a_replay_that_is_opened_early_keeps_its_offer() {
     let session = clicked(&[DOG]).reduce(submitted(CAT)).reduce(command("set mode=strict"));
     let offer = session.replay_offer(&view_in_turn(&session)).expect("an offer");
-    let open = replayed(&session, offer.premise.clone());
+    let open = replayed(&session, offer.what_if.clone());
     for session in [open.reduce(Replaying::Close), open] {
         assert_eq!(session.replay_offer(&view_in_turn(&session)).as_ref(), Some(&offer));
     }

@@ -3,7 +3,7 @@
 
 use dynamo_session::course::results::Results;
 use dynamo_session::session::{Action, Session};
-use dynamo_session::storage::library::Entry;
+use dynamo_session::storage::library::StoredDocument;
 use dynamo_session::tour::examples;
 use dynamo_sim::Script;
 use dynamo_testkit::released::{Sample, sample, samples};
@@ -59,7 +59,7 @@ fn a_copy_with_an_earlier_description_has_no_text_of_the_users() {
     // Released versions already count the first description of this one as the user's.
     for saved in saved_examples().filter(|saved| saved.name() != "two-halves-of-a-cluster") {
         assert!(!opened(&saved.text).document.has_own_text());
-        assert!(!Entry::of_file(&saved.text).is_kept);
+        assert!(!StoredDocument::of_file(&saved.text).is_kept);
 
         let edited = saved.text.replacen("\nsetup", " Note this.\nsetup", 1);
         assert!(opened(&edited).document.has_own_text());

@@ -41,7 +41,7 @@ fn reloaded(session: &Session) -> Session {
         saved: Box::new(session.text().parse().expect("a file")),
         is_own: true,
     });
-    let with_look = screen.restore_look(resumed);
+    let with_look = screen.restore_arrangement(resumed);
     loaded(screen.show_layers(with_look))
 }
 

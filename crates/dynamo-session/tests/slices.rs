@@ -228,7 +228,7 @@ fn replaying() -> Store {
 
 #[test]
 fn stop_and_close_both_end_a_replay_that_is_being_simulated() {
-    let stop = Action::Quiet(replaying().progress().expect("the progress").number);
+    let stop = Action::DismissNotice(replaying().progress().expect("the progress").number);
     for end in [stop, Replaying::Close.into()] {
         let mut store = replaying();
         assert_eq!(press(&mut store, end), Reply::Applied);
@@ -300,7 +300,7 @@ fn stop_discards_the_waiting_command_and_keeps_the_view() {
     press(&mut store, Select::Mode(Mode::Gossip));
     let notice = store.progress().expect("the progress");
     assert!(notice.percent.is_some_and(|percent| percent < 100));
-    press(&mut store, Action::Quiet(notice.number));
+    press(&mut store, Action::DismissNotice(notice.number));
     assert!(!store.is_waiting() && !script(store.session()).contains("crash"));
     assert_eq!(store.session().mode(), Mode::Gossip);
 }

@@ -240,7 +240,7 @@ fn a_stale_read_is_explained_by_quorums_that_do_not_overlap() {
     assert_eq!(Some(session.reduce(Playback::Page(Way::Back)).playhead()), steps[1].picture.moment);
     let choice = replay.expect("a strict quorum rejects the put");
     assert_eq!(choice.clause, "the quorum had been strict");
-    assert!(session.reduce(Replaying::Open(choice.premise)).replay().is_some());
+    assert!(session.reduce(Replaying::Open(choice.what_if)).replay().is_some());
 }
 
 #[test]

@@ -21,7 +21,7 @@ fn stops(address: &str) -> String {
     if session.chapter().is_none() {
         session = session.reduce(Playback::Pause);
     }
-    session = after(&session, Action::Quiet(0));
+    session = after(&session, Action::DismissNotice(0));
     let mut line = format!("{address} {}", session.playhead());
     while session.has_step(Way::Forward) {
         let is_open = session.document.is_lesson() && !session.is_step_over();

@@ -226,7 +226,7 @@ fn follow(mut session: Session, seed: u64, mut detours: u32) -> BTreeSet<Mechani
         let refusal =
             pressed.notice.as_ref().filter(|it| it.is_error && pressed.notice != session.notice);
         assert_eq!(refusal, None, "{context}");
-        let done = after(&pressed, Action::Quiet(0));
+        let done = after(&pressed, Action::DismissNotice(0));
         if let Some(mechanism) = next.mechanism {
             let has_acted = has_acted(mechanism, &session, &done);
             assert!(

@@ -96,7 +96,7 @@ fn an_example_opens_in_its_mode_and_view() {
         let session = open(&format!("#open={name}"));
         assert_eq!(
             (session.mode(), session.selection.view),
-            (staging.look.mode, staging.look.view),
+            (staging.arrangement.mode, staging.arrangement.view),
             "{name}"
         );
     }

@@ -154,7 +154,7 @@ fn a_race_happens_only_where_it_is_aimed_at() {
     let free = put.reduce(Playback::Seek(put.playhead())).reduce(Playback::Toggle);
     assert!(races(press(&free, Crash(N3))));
     let traffic = Session::default().reduce(command("workload length=5s")).reduce(Playback::Pause);
-    assert!(press(&traffic, Put(1)).rest().is_none());
+    assert!(press(&traffic, Put(1)).next_turn().is_none());
 }
 
 #[test]
@@ -271,8 +271,8 @@ fn each_result_is_reported_once_and_not_before_the_picture_has_it() {
 #[test]
 fn the_rest_is_computed_once_for_an_action() {
     let conflict = hasty(&[Put(1), Conflict], 200);
-    let first = conflict.rest().expect("a playing action");
+    let first = conflict.next_turn().expect("a playing action");
     for frame in frames(&conflict.reduce(Select::Light(None))).iter().rev().skip(1) {
-        assert!(frame.rest().is_some_and(|rest| std::rc::Rc::ptr_eq(rest, first)));
+        assert!(frame.next_turn().is_some_and(|rest| std::rc::Rc::ptr_eq(rest, first)));
     }
 }

@@ -3,7 +3,7 @@
 use dynamo_core::{RequestId, Strictness, Versioning};
 use dynamo_session::commands::forms::OperationForm;
 use dynamo_session::commands::what_if::WhatIf;
-use dynamo_session::commands::what_if::choices::{Choice, Row, menu};
+use dynamo_session::commands::what_if::choices::{Choice, SettingChoices, menu};
 use dynamo_session::session::{Action, Explain, Merge, Playback, Replaying, Select, Session};
 use dynamo_session::shown::replay::Comparison;
 use dynamo_session::trace::asked;
@@ -29,8 +29,8 @@ fn id(session: &Session, request: &str) -> RequestId {
     asked::request(&session.document.run, &question(session, request)).expect("a request")
 }
 
-fn replayed(session: &Session, premise: &WhatIf) -> Session {
-    session.reduce(Replaying::Open(premise.clone())).reduce(Replaying::Simulate)
+fn replayed(session: &Session, what_if: &WhatIf) -> Session {
+    session.reduce(Replaying::Open(what_if.clone())).reduce(Replaying::Simulate)
 }
 
 fn choice(session: &Session, request: &str, clause: &str) -> Choice {
@@ -47,11 +47,11 @@ fn shown(session: &Session) -> String {
 /// The suggestion for a request, and what its replay shows.
 fn suggested(session: &Session, request: &str) -> (String, String) {
     let choice = session.find_replay(&question(session, request)).expect("a suggestion");
-    (choice.clause, shown(&replayed(session, &choice.premise)))
+    (choice.clause, shown(&replayed(session, &choice.what_if)))
 }
 
 fn listed(session: &Session, request: &str) -> String {
-    let row = |row: Row| {
+    let row = |row: SettingChoices| {
         let values: Vec<String> = row.choices.into_iter().map(|choice| choice.value).collect();
         format!("{} {}: {}", row.name, row.own, values.join(" "))
     };
@@ -79,8 +79,8 @@ fn under_traffic_it_has_the_same_menu_and_compares_on_one_clock() {
         all.contains("W 2: 1 3") && all.contains("N 3") && all.contains("Read repair"),
         "{all}"
     );
-    let premise = choice(&session, "c9.1", "W had been 3").premise;
-    let compared = session.reduce(Replaying::Open(premise));
+    let what_if = choice(&session, "c9.1", "W had been 3").what_if;
+    let compared = session.reduce(Replaying::Open(what_if));
     assert!(compared.replay().is_none() && compared.document.comparison.is_some());
     assert_eq!(script(&compared), script(&session));
     assert_says(
@@ -93,7 +93,7 @@ fn under_traffic_it_has_the_same_menu_and_compares_on_one_clock() {
 fn the_users_run_is_named_by_the_setting_of_the_request() {
     let session = clicked(&["c1 put basket a", "set mode=strict", "c1 put basket b"]);
     let titles = |clause| {
-        let replay = replayed(&session, &choice(&session, "c1.2", clause).premise);
+        let replay = replayed(&session, &choice(&session, "c1.2", clause).what_if);
         Comparison::of(&replay).expect("a replay").sides.map(|side| side.title)
     };
     assert_eq!(titles("the quorum had been sloppy"), ["Your run: strict", "Replay: sloppy"]);
@@ -103,7 +103,7 @@ fn the_users_run_is_named_by_the_setting_of_the_request() {
 #[test]
 fn the_heading_of_a_replay_does_not_state_the_result_of_the_own_run() {
     let session = clicked(&["set mode=strict", "crash n3", "crash n2", "c1 put basket milk"]);
-    let sloppy = choice(&session, "c1.1", "the quorum had been sloppy").premise;
+    let sloppy = choice(&session, "c1.1", "the quorum had been sloppy").what_if;
     assert_says(&shown(&replayed(&session, &sloppy)), "Your result changes: put A. In the replay");
 }
 
@@ -112,7 +112,7 @@ fn the_replay_opens_at_the_request_and_says_whether_it_differs() {
     let put = "c1 put basket milk";
     let session = clicked(&[put, "crash n3", "crash n2", put, "c1 get basket"]);
     let strict = |request| {
-        shown(&replayed(&session, &choice(&session, request, "the quorum had been strict").premise))
+        shown(&replayed(&session, &choice(&session, request, "the quorum had been strict").what_if))
     };
     assert_says(
         &strict("c1.1"),
@@ -129,10 +129,10 @@ fn the_replay_opens_at_the_request_and_says_whether_it_differs() {
 fn back_finds_the_explanation_and_the_run_as_they_were() {
     let session = played(CRASHES);
     let asked = session.reduce(Explain::Why(question(&session, "c1.3"))).reduce(Explain::Step(1));
-    let open = replayed(&asked, &choice(&session, "c1.3", "R had been 3").premise);
+    let open = replayed(&asked, &choice(&session, "c1.3", "R had been 3").what_if);
     let other = replayed(
         &open.reduce(Explain::Turn(Way::Back)),
-        &choice(&session, "c1.3", "N had been 5").premise,
+        &choice(&session, "c1.3", "N had been 5").what_if,
     );
     assert_says(&shown(&other), "get.");
     let back = other.reduce(Select::Close);
@@ -160,7 +160,7 @@ fn a_request_with_its_own_r_has_that_changed_or_is_said_to_keep_it() {
     let raised = after(&session, command("set r=3"));
     let offer = raised.replay_offer(&view(&raised)).expect("an offer");
     assert_says(
-        &shown(&replayed(&raised, &offer.premise)),
+        &shown(&replayed(&raised, &offer.what_if)),
         "c2’s get keeps its own setting, R = 1.",
     );
 }
@@ -171,7 +171,7 @@ fn a_delete_that_keeps_its_own_w_is_called_a_delete() {
     let raised = clicked(&lines);
     let offer = raised.replay_offer(&view(&raised)).expect("an offer");
     assert_says(
-        &shown(&replayed(&raised, &offer.premise)),
+        &shown(&replayed(&raised, &offer.what_if)),
         "c1’s delete keeps its own setting, W = 1.",
     );
 }
@@ -264,7 +264,7 @@ fn every_listed_choice_gives_a_replay_in_which_the_request_has_that_value() {
             for choice in &row.choices {
                 let _case =
                     Case(format!("seed {seed}, {request}, {}\n{}", choice.clause, script(session)));
-                let open = replayed(session, &choice.premise);
+                let open = replayed(session, &choice.what_if);
                 assert_eq!(Comparison::of(&open).expect("a replay").request, Some(request));
                 assert_eq!(open.document, session.document);
                 let adopted = &open.reduce(Replaying::Adopt);

@@ -138,7 +138,7 @@ fn a_full_storage_is_reported_and_catches_up_when_there_is_room() {
     assert_eq!(tab.command(PUT).command("crash n1").notice(), Unstored::Run.warning());
     assert_eq!(tab.reload(Arrival::Reload).notice(), Unstored::Run.warning());
     assert_eq!(titles(&tab.another()), ["New", "Old"]);
-    let dismiss = Action::Quiet(tab.session.notice.as_ref().unwrap().number);
+    let dismiss = Action::DismissNotice(tab.session.notice.as_ref().unwrap().number);
     assert_eq!(tab.act(dismiss).command("crash n2").notice(), "");
     let list = tab.list();
     assert_eq!(list[0].status, DocumentStatus::Unstored);

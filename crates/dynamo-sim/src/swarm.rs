@@ -17,7 +17,7 @@ mod setup;
 mod timing;
 
 use dynamo_core::config::Detector;
-use dynamo_core::knob::Knob;
+use dynamo_core::node_setting::NodeSetting;
 use dynamo_core::storage::EngineKind;
 use dynamo_core::{Duration, Key, NodeId};
 
@@ -202,9 +202,9 @@ fn end_quietly(script: &mut Script, time: Time, nodes: Vec<NodeId>) {
     push(script, at, Command::Set(Setting::Loss(Rate::NEVER)));
     push(script, at, Command::Set(Setting::Copies(Rate::NEVER)));
     // Heartbeats and slow anti-entropy would make the quiet time most of the work.
-    push(script, at, Command::Set(Setting::Knob(Knob::Detector(Detector::Timeouts))));
+    push(script, at, Command::Set(Setting::NodeSetting(NodeSetting::Detector(Detector::Timeouts))));
     let period = script.setup.config.exchange_every.map(|_| Duration::seconds(1));
-    push(script, at, Command::Set(Setting::Knob(Knob::ExchangeEvery(period))));
+    push(script, at, Command::Set(Setting::NodeSetting(NodeSetting::ExchangeEvery(period))));
     // Long enough for any two nodes to compare their trees twice (4.7). A bad sector is found only
     // after the first time.
     let exchanges = 3 * u64::from(script.setup.nodes) * period.map_or(0, |it| it.as_micros());

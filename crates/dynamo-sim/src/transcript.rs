@@ -29,7 +29,7 @@ pub const RULE: &str = "----";
 
 /// One row of a transcript.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Row {
+pub struct TranscriptRow {
     /// Its record.
     pub id: EventId,
     /// When it happened.
@@ -42,9 +42,9 @@ pub struct Row {
     pub note: String,
 }
 
-impl fmt::Display for Row {
+impl fmt::Display for TranscriptRow {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Row { moment, who, what, note, .. } = self;
+        let TranscriptRow { moment, who, what, note, .. } = self;
         let time = millis(moment.time);
         let line = format!("{time:>10}  {who:<9} {what:<52} {note}");
         f.write_str(line.trim_end())
@@ -87,13 +87,13 @@ pub async fn write_transcript(
 }
 
 /// The rows of a transcript up to a time.
-pub fn rows(trace: &Trace, until: Time) -> Vec<Row> {
+pub fn rows(trace: &Trace, until: Time) -> Vec<TranscriptRow> {
     each_row(trace, until).collect()
 }
 
 /// The same, one at a time.
 #[doc(hidden)]
-pub fn each_row(trace: &Trace, until: Time) -> impl Iterator<Item = Row> {
+pub fn each_row(trace: &Trace, until: Time) -> impl Iterator<Item = TranscriptRow> {
     let mut rows = at_once(async |slicer| Rows::of(trace, slicer).await);
     trace.scan(until, move |trace, id, record| rows.see(trace, id, record))
 }
@@ -113,7 +113,12 @@ impl Rows {
     }
 
     /// The row of the next record, if it has one.
-    pub(crate) fn see(&mut self, trace: &Trace, id: EventId, record: &Record) -> Option<Row> {
+    pub(crate) fn see(
+        &mut self,
+        trace: &Trace,
+        id: EventId,
+        record: &Record,
+    ) -> Option<TranscriptRow> {
         self.names.see(trace, record);
         if !self.filter.has(trace, record) {
             return None;
@@ -125,13 +130,13 @@ impl Rows {
 }
 
 /// The row of one record. The names must cover the trace up to the record; later dots change no name.
-pub fn row(trace: &Trace, names: &DotNames, id: EventId) -> Option<Row> {
+pub fn row(trace: &Trace, names: &DotNames, id: EventId) -> Option<TranscriptRow> {
     let quote = |value: &str| format!("{}", Quoted(value));
     written(&RowWriter { trace, names, arrivals: &[], quote }, id)
 }
 
-fn written(writer: &RowWriter<'_>, id: EventId) -> Option<Row> {
+fn written(writer: &RowWriter<'_>, id: EventId) -> Option<TranscriptRow> {
     let record = writer.trace.get(id)?;
     let (who, what, note) = writer.cells(id, record)?;
-    Some(Row { id, moment: record.moment, who, what, note })
+    Some(TranscriptRow { id, moment: record.moment, who, what, note })
 }

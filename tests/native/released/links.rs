@@ -69,7 +69,7 @@ fn a_link_leads_to_its_run_and_to_where_somebody_looked() {
     let look = link("0.1.0", "a-look-through-the-eyes-of-n2");
     let bookmark = Bookmark {
         pick: PickName::new("n4"),
-        eyes: Some(n(2)),
+        viewed_node: Some(n(2)),
         ..basket(Moment { time: Time(104_614), after: 1 })
     };
     assert_eq!(look.bookmark, Some(bookmark));

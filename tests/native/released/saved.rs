@@ -45,7 +45,7 @@ fn a_saved_file_has_its_branches_and_where_somebody_looked() {
         moment: Moment { time: Time(965_224), after: 1 },
         key: Some(key("cart")),
         pick: PickName::new("n3"),
-        eyes: Some(n(5)),
+        viewed_node: Some(n(5)),
     };
     assert_eq!(saved.bookmark, Some(bookmark));
 

@@ -1,8 +1,8 @@
 //! The settings of released scripts keep their meaning and their defaults.
 
 use dynamo_core::config::{CoordinatorChoice, Detector};
-use dynamo_core::knob::{Interval, Knob};
 use dynamo_core::message::MessageKind;
+use dynamo_core::node_setting::{Interval, NodeSetting};
 use dynamo_core::quorum::Quorum;
 use dynamo_core::storage::EngineKind;
 use dynamo_core::{Change, ClientId, Duration, NotFound, Strictness, Versioning};
@@ -91,7 +91,8 @@ fn every_field() -> Setup {
 /// What `runs/every-field.txt` changed while it went on.
 fn every_setting() -> Vec<Setting> {
     let latency = Model::Lognormal { median: ms(4), p99: ms(15) };
-    let interval = |interval, millis| Setting::Knob(Knob::Interval(interval, ms(millis)));
+    let interval =
+        |interval, millis| Setting::NodeSetting(NodeSetting::Interval(interval, ms(millis)));
     vec![
         Setting::R(2),
         Setting::W(2),
@@ -120,10 +121,10 @@ fn every_setting() -> Vec<Setting> {
         interval(Interval::TombstoneLife, 9_000),
         interval(Interval::ForegroundTarget, 30),
         interval(Interval::HealthWindow, 20_000),
-        Setting::Knob(Knob::ExchangeEvery(Some(ms(2_000)))),
-        Setting::Knob(Knob::Detector(Detector::Timeouts)),
-        Setting::Knob(Knob::Coordinator(CoordinatorChoice::First)),
-        Setting::Knob(Knob::BackgroundSlices(32)),
+        Setting::NodeSetting(NodeSetting::ExchangeEvery(Some(ms(2_000)))),
+        Setting::NodeSetting(NodeSetting::Detector(Detector::Timeouts)),
+        Setting::NodeSetting(NodeSetting::Coordinator(CoordinatorChoice::First)),
+        Setting::NodeSetting(NodeSetting::BackgroundSlices(32)),
     ]
 }
 

@@ -1,8 +1,8 @@
 //! Random setups and lines, for what has to hold for every run text.
 
 use dynamo_core::config::{CoordinatorChoice, Detector};
-use dynamo_core::knob::{Interval, Knob};
 use dynamo_core::message::MessageKind;
+use dynamo_core::node_setting::{Interval, NodeSetting};
 use dynamo_core::{
     Change, ClientId, Config, Duration, Endpoint, Fact, Key, Member, NodeId, NotFound, RequestId,
     Strictness, Value, Zone,
@@ -50,14 +50,15 @@ fn interval() -> impl Strategy<Value = Duration> {
     (100_000u64..=60_000_000).prop_map(Duration::micros)
 }
 
-fn knob() -> impl Strategy<Value = Knob> {
+fn node_setting() -> impl Strategy<Value = NodeSetting> {
     let intervals = proptest::sample::select(Interval::ALL.to_vec());
     prop_oneof![
-        (intervals, interval()).prop_map(|(it, length)| Knob::Interval(it, length)),
-        proptest::option::of(interval()).prop_map(Knob::ExchangeEvery),
-        proptest::sample::select(Detector::ALL.to_vec()).prop_map(Knob::Detector),
-        proptest::sample::select(CoordinatorChoice::ALL.to_vec()).prop_map(Knob::Coordinator),
-        (1u16..=10_000).prop_map(Knob::BackgroundSlices),
+        (intervals, interval()).prop_map(|(it, length)| NodeSetting::Interval(it, length)),
+        proptest::option::of(interval()).prop_map(NodeSetting::ExchangeEvery),
+        proptest::sample::select(Detector::ALL.to_vec()).prop_map(NodeSetting::Detector),
+        proptest::sample::select(CoordinatorChoice::ALL.to_vec())
+            .prop_map(NodeSetting::Coordinator),
+        (1u16..=10_000).prop_map(NodeSetting::BackgroundSlices),
     ]
 }
 
@@ -205,7 +206,7 @@ fn command() -> impl Strategy<Value = Command> {
         not_found().prop_map(Setting::NotFound),
         interval().prop_map(Setting::ClientTimeout),
         (0u8..=5).prop_map(Setting::Retries),
-        knob().prop_map(Setting::Knob),
+        node_setting().prop_map(Setting::NodeSetting),
     ];
     prop_oneof![
         operation(),

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use dynamo_core::knob::{Interval, Knob};
+use dynamo_core::node_setting::{Interval, NodeSetting};
 use dynamo_core::{BadConfig, Config, Duration};
 use dynamo_lab::experiment::{Axis, Experiment};
 use dynamo_sim::script::settings::Settings;
@@ -72,9 +72,9 @@ fn set_changes_a_live_setting_and_rejects_any_other() {
                 format!("dynamo 1\nsetup {context}\nat 1s {line}").parse().unwrap();
             assert_eq!(script.lines[0].command.to_string(), line);
             assert_eq!(value_in(&script, spec), value, "{line}");
-            // The core prints a knob without the table.
-            if let Command::Set(Setting::Knob(knob)) = script.lines[0].command {
-                assert_eq!(format!("set {knob}"), line);
+            // The core prints a setting without the table.
+            if let Command::Set(Setting::NodeSetting(node_setting)) = script.lines[0].command {
+                assert_eq!(format!("set {node_setting}"), line);
             }
         }
     }
@@ -138,12 +138,13 @@ fn every_setting_has_its_own_label_and_help_with_the_true_default() {
 #[test]
 fn an_invalid_config_is_detected_and_makes_the_setup_invalid() {
     let contradiction = |config| Setup { config, ..Setup::default() }.contradiction();
-    let zero = Interval::ALL.map(|interval| Knob::Interval(interval, Duration::ZERO));
-    let others = [Knob::ExchangeEvery(Some(Duration::ZERO)), Knob::BackgroundSlices(0)];
-    for knob in zero.into_iter().chain(others) {
+    let zero = Interval::ALL.map(|interval| NodeSetting::Interval(interval, Duration::ZERO));
+    let others =
+        [NodeSetting::ExchangeEvery(Some(Duration::ZERO)), NodeSetting::BackgroundSlices(0)];
+    for node_setting in zero.into_iter().chain(others) {
         let mut config = Config::default();
-        config.turn(knob);
-        let name = Setting::Knob(knob).describe().0.name;
+        config.turn(node_setting);
+        let name = Setting::NodeSetting(node_setting).describe().0.name;
         assert_eq!(config.validate().expect_err(name).field(), name.replace('-', "_"));
         assert_eq!(contradiction(config), Some((name, "greater than zero".into())));
     }

@@ -178,7 +178,7 @@ impl Embedding {
             return None;
         }
         if options.mode != self.defaults.mode {
-            visible = Visible { view: Tab::of(topic.look().mode)[0], is_selected: false };
+            visible = Visible { view: Tab::of(topic.arrangement().mode)[0], is_selected: false };
         }
         // On a phone the view takes the place of the ring, which says more than an unwanted Versions.
         let is_wanted = visible.is_selected || visible.view != Tab::Versions;

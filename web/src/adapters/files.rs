@@ -5,7 +5,7 @@ use std::fmt::Display;
 
 use dynamo_session::files::MOST_BYTES;
 use dynamo_session::session::{Action, Session};
-use dynamo_session::storage::library::Entry;
+use dynamo_session::storage::library::StoredDocument;
 use dynamo_session::storage::workspace::file;
 use dynamo_session::store::WorkChange;
 use gloo_timers::callback::Timeout;
@@ -102,7 +102,7 @@ pub(crate) fn save_copyable_text(title: &str, content: &str) -> Action {
 }
 
 /// Saves a document of the library as it is stored, even if it cannot be read.
-pub(crate) fn save_entry(entry: &Entry) -> Action {
+pub(crate) fn save_entry(entry: &StoredDocument) -> Action {
     let ending = if dynamo_lessons::is_lesson(&entry.text) { "md" } else { "txt" };
     save_text(&entry.title, ending, &file::of_entry(entry))
 }

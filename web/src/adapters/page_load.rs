@@ -1,6 +1,6 @@
 //! Tells the pages that a tab has loaded apart, through the entries of its history.
 
-use dynamo_session::address::entries::Entry;
+use dynamo_session::address::entries::HistoryEntry;
 use gloo_utils::window;
 use js_sys::Date;
 
@@ -14,6 +14,6 @@ pub(crate) fn id() -> u64 {
 }
 
 /// The current entry, if one of our pages has written it.
-pub(crate) fn current_entry() -> Option<Entry> {
-    Entry::parse(&window().history().ok()?.state().ok()?.as_string()?)
+pub(crate) fn current_entry() -> Option<HistoryEntry> {
+    HistoryEntry::parse(&window().history().ok()?.state().ok()?.as_string()?)
 }

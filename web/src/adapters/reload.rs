@@ -137,7 +137,7 @@ fn with_view(
 
 /// Shows a stored screen, beneath the gallery or the Laboratory that the address names.
 fn restored(session: Session, mut screen: Screen, section: Option<Tool>) -> Session {
-    let mut session = screen.restore_look(session.reduce(Select::Tool(None)));
+    let mut session = screen.restore_arrangement(session.reduce(Select::Tool(None)));
     let has_list = screen.layers.tool == Some(Tool::Steps);
     if !has_list && section.is_none() && storage::read_here(ADDING).as_deref() == Some("true") {
         session = session.reduce(Author::AddSteps(None));

@@ -39,7 +39,7 @@ pub(crate) fn Notices(props: &NoticesProps) -> Html {
         let dispatch = dispatch.clone();
         move |number| {
             let fades = number.map(|number| {
-                Timeout::new(FADES_AFTER, move || dispatch.dispatch(Action::Quiet(number)))
+                Timeout::new(FADES_AFTER, move || dispatch.dispatch(Action::DismissNotice(number)))
             });
             move || drop(fades)
         }
@@ -72,7 +72,7 @@ pub(crate) fn Notices(props: &NoticesProps) -> Html {
             { make_room }
             if !is_brief {
                 <button type="button" class="button is-small"
-                    onclick={dispatch.callback::<MouseEvent>(Action::Quiet(number))}>{ if percent.is_some() { "Stop" } else { "Dismiss" } }</button>
+                    onclick={dispatch.callback::<MouseEvent>(Action::DismissNotice(number))}>{ if percent.is_some() { "Stop" } else { "Dismiss" } }</button>
             }
         </aside>
     }

@@ -1,6 +1,6 @@
 //! Pages for printing (`?print`): the figures of a run, a handout, or the overview for teachers.
 
-use dynamo_lessons::{Entry, Lesson, ReviewQuestion, named, source, syllabus};
+use dynamo_lessons::{Lesson, ReviewQuestion, SyllabusEntry, named, source, syllabus};
 use dynamo_session::course::study::Study;
 use dynamo_session::session::{Action, Navigate, Session};
 use gloo_timers::callback::Timeout;
@@ -133,8 +133,8 @@ fn teachers(dispatch: &Dispatch) -> Html {
     }
 }
 
-fn taught(dispatch: &Dispatch, entry: Entry) -> Html {
-    let Entry { name, title, aim } = entry;
+fn taught(dispatch: &Dispatch, entry: SyllabusEntry) -> Html {
+    let SyllabusEntry { name, title, aim } = entry;
     let Some(Ok(Lesson { questions, .. })) = named(&name) else { return html! {} };
     let package = Package::Scorm.download(&title, source(&name).unwrap_or_default(), dispatch);
     let question = |it: &ReviewQuestion| {

@@ -5,7 +5,7 @@ use dynamo_explain::differences;
 use dynamo_explain::phrases::tally::counter;
 use dynamo_explain::phrases::text::instant;
 use dynamo_session::session::Playback;
-use dynamo_session::shown::pair::{Beside, Count};
+use dynamo_session::shown::pair::{Count, SecondRun};
 use dynamo_session::shown::{Shown, sides};
 use yew::prelude::*;
 
@@ -49,7 +49,7 @@ pub(crate) fn compare(shown: &Shown, dispatch: &Dispatch) -> Html {
 }
 
 /// The commands that only one of the two runs has.
-fn own_acts(shown: &Shown, beside: &Beside) -> Html {
+fn own_acts(shown: &Shown, beside: &SecondRun) -> Html {
     let acts = ordered(shown.tree.apart(shown.place, beside.place), beside.is_first);
     let acts = acts.into_iter().zip(sides(shown, beside)).filter(|(lines, _)| !lines.is_empty());
     html! {
@@ -104,7 +104,7 @@ fn count_row(count: &Count, other_is_first: bool, dispatch: &Dispatch) -> Html {
     }
 }
 
-fn aspect_row(aspect: &Aspect, shown: &Shown, beside: &Beside, dispatch: &Dispatch) -> Html {
+fn aspect_row(aspect: &Aspect, shown: &Shown, beside: &SecondRun, dispatch: &Dispatch) -> Html {
     let name = differences::name(aspect, &shown.view, &beside.view);
     let states =
         [&shown.view, &beside.view].map(|view| differences::state(aspect, view, &beside.letters));

@@ -10,8 +10,8 @@ use dynamo_explain::phrases::flags::anomaly_title;
 use dynamo_scene::palette::severity_class;
 use dynamo_session::session::Playback;
 use dynamo_session::shown::Shown;
-use dynamo_session::shown::log::{Entry, anomaly};
-use dynamo_session::trace::index::{LogRow, Look};
+use dynamo_session::shown::log::{LogEntry, anomaly};
+use dynamo_session::trace::index::{LogRow, RowStyle};
 use dynamo_session::trace::shared::SharedRun;
 use dynamo_session::words::text;
 use dynamo_sim::Moment;
@@ -186,12 +186,13 @@ fn window(run: &SharedRun, moment: Moment, key: Option<&Key>, earlier: usize) ->
 }
 
 fn row_html(shown: &Shown, dispatch: &Dispatch, row: LogRow) -> Html {
-    let LogRow { row: words, pick, look } = row;
+    let LogRow { row: words, pick, style } = row;
     let id = words.id;
-    let is_outcome = matches!(look, Look::Good | Look::Bad | Look::Unknown | Look::Decision);
-    let Entry { what, note } = Entry::of(shown, &words);
+    let is_outcome =
+        matches!(style, RowStyle::Good | RowStyle::Bad | RowStyle::Unknown | RowStyle::Decision);
+    let LogEntry { what, note } = LogEntry::of(shown, &words);
     let anomaly = anomaly(shown, &words);
-    let look = anomaly.map_or(look_class(look), severity_class);
+    let style = anomaly.map_or(style_class(style), severity_class);
     let about = format!("{} {what}", who(&words.who));
     let ask = is_outcome.then(|| why(dispatch, Question::Event(id), about));
     let is_picked = (pick.is_some() && pick == shown.pick).then_some("is-picked");
@@ -199,7 +200,7 @@ fn row_html(shown: &Shown, dispatch: &Dispatch, row: LogRow) -> Html {
     let onclick = Callback::from(move |_| dispatch.dispatch(Playback::Show(id, pick.clone())));
     html! {
         <li key={words.id.0}>
-            <button type="button" class={classes!("log-row", look, is_picked)} {onclick}>
+            <button type="button" class={classes!("log-row", style, is_picked)} {onclick}>
                 <span class="log-time">{ millis(words.moment.time) }</span>{ " " }
                 <span class="log-who">{ who(&words.who) }</span>{ " " }
                 <span class="log-what">{ phrase(&what) }</span>{ " " }
@@ -212,15 +213,15 @@ fn row_html(shown: &Shown, dispatch: &Dispatch, row: LogRow) -> Html {
 }
 
 /// The CSS class of a style.
-fn look_class(look: Look) -> &'static str {
-    match look {
-        Look::Act => "look-act",
-        Look::Begin => "look-begin",
-        Look::Message => "look-message",
-        Look::Disk => "look-disk",
-        Look::Decision => "look-decision",
-        Look::Good => "look-good",
-        Look::Bad => "look-bad",
-        Look::Unknown => "look-unknown",
+fn style_class(style: RowStyle) -> &'static str {
+    match style {
+        RowStyle::Act => "look-act",
+        RowStyle::Begin => "look-begin",
+        RowStyle::Message => "look-message",
+        RowStyle::Disk => "look-disk",
+        RowStyle::Decision => "look-decision",
+        RowStyle::Good => "look-good",
+        RowStyle::Bad => "look-bad",
+        RowStyle::Unknown => "look-unknown",
     }
 }

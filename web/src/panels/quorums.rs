@@ -5,7 +5,7 @@ mod meeting;
 use std::fmt::Write;
 
 use dynamo_analysis::account::{Account, Attempt, Contact};
-use dynamo_analysis::replicas::{Row, rows};
+use dynamo_analysis::replicas::{ReplicaRow, rows};
 use dynamo_core::ring::Replica;
 use dynamo_core::{Key, RequestId};
 use dynamo_scene::palette::hue;
@@ -114,7 +114,7 @@ fn node(
     shown: &Shown,
     key: &Key,
     replica: Replica,
-    row: Option<&Row>,
+    row: Option<&ReplicaRow>,
     reply: Option<&Contact>,
     text: &mut String,
 ) -> Html {

@@ -14,6 +14,6 @@ pub(crate) fn offer(offer: &Offer, dispatch: &Dispatch) -> Html {
 
 /// The button of that offer alone.
 pub(crate) fn button(offer: &Offer, dispatch: &Dispatch) -> Html {
-    let onclick = dispatch.callback::<MouseEvent>(Replaying::Open(offer.premise.clone()));
+    let onclick = dispatch.callback::<MouseEvent>(Replaying::Open(offer.what_if.clone()));
     tag::command_button("button is-small is-main replay-offer-button", &offer.question, onclick)
 }

@@ -11,7 +11,7 @@ use dynamo_session::course::outdated;
 use dynamo_session::files::{Unreadable, applying};
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Action, Select, Unstored};
-use dynamo_session::storage::library::Entry;
+use dynamo_session::storage::library::StoredDocument;
 use dynamo_session::store::{Remark, WorkChange};
 use dynamo_sim::ParseError;
 use dynamo_sim::script::END_OF_LINE;
@@ -154,7 +154,7 @@ fn checked(text: &str) -> Result<Action, Unreadable> {
 
 /// Saves the draft, or else the run with its branches.
 fn save(dispatch: &Dispatch) {
-    let draft = dispatch.workspace().draft().map(|it| Entry::of_draft(&it.text));
+    let draft = dispatch.workspace().draft().map(|it| StoredDocument::of_draft(&it.text));
     dispatch.dispatch(
         draft.map_or_else(|| files::save(&dispatch.session()), |it| files::save_entry(&it)),
     );

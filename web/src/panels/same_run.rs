@@ -23,14 +23,14 @@ pub(crate) fn SameRun(SameRunProps { document }: &SameRunProps) -> Html {
     let offered = use_memo((document.tree.clone(), document.place), |_| {
         WhatIf::offered_for(document.run.get().script())
     });
-    let mut premises = Vec::clone(&offered);
+    let mut what_ifs = Vec::clone(&offered);
     // Settings, "What if…" and links can open any other comparison.
     let chosen = document.variant();
-    premises.extend(chosen.filter(|chosen| !offered.contains(chosen)).cloned());
-    let names: Vec<String> = premises.iter().map(WhatIf::name).collect();
+    what_ifs.extend(chosen.filter(|chosen| !offered.contains(chosen)).cloned());
+    let names: Vec<String> = what_ifs.iter().map(WhatIf::name).collect();
     let choose = Callback::from(move |name: String| {
-        let premise = premises.iter().find(|premise| premise.name() == name);
-        dispatch.dispatch(premise.cloned().map_or(Branching::Part, Branching::Vary));
+        let what_if = what_ifs.iter().find(|what_if| what_if.name() == name);
+        dispatch.dispatch(what_if.cloned().map_or(Branching::Part, Branching::Vary));
     });
     let (select, onchange) = use_select(chosen.map(WhatIf::name).unwrap_or_default(), choose);
     html! {

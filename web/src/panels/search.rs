@@ -267,7 +267,7 @@ fn open(found: Found, goal: Goal, dispatch: &Dispatch) {
     script.about = vec![words::title(goal)];
     let pick = event.request.and_then(|request| PickName::new(&request.to_string()));
     let (moment, key) = (event.moment, Some(event.key));
-    let bookmark = Some(Bookmark { moment, key, pick, eyes: None });
+    let bookmark = Some(Bookmark { moment, key, pick, viewed_node: None });
     dispatch.dispatch_together(vec![
         Navigate::Open(Box::new(Saved { bookmark, ..script.into() })).into(),
         // The way back from the explanation leads here, and not to the inspector of the request.

@@ -90,7 +90,7 @@ fn submit(how: Use, draft: &Draft, dispatch: &Dispatch, members: usize) -> Optio
         Use::Replay => {
             draft.apply(draft.current.setup.clone())?;
             // What was typed stays, for whoever returns to try another value.
-            dispatch.dispatch(Replaying::Open(draft.premise()));
+            dispatch.dispatch(Replaying::Open(draft.what_if()));
             return Some(());
         }
     }
@@ -121,7 +121,7 @@ fn Form(FormProps { initial, current, members, has_steps }: &FormProps) -> Html 
         Callback::from(move |how| _ = submit(how, &draft, &dispatch, members))
     };
     let pending = draft.pending();
-    let can_replay = *has_steps && !draft.premise().is_empty();
+    let can_replay = *has_steps && !draft.what_if().is_empty();
     let main = match pending.iter().all(|spec| is_live(spec)) {
         true => Use::Apply,
         false if can_replay => Use::Replay,

@@ -189,6 +189,6 @@ pub(crate) fn marked_up(shown: &Shown, text: &str) -> Html {
 fn lessons(chapter: Chapter, can_leave: bool) -> Html {
     let target = (!can_leave).then_some("_blank");
     let base = target.map(|_| location::base()).unwrap_or_default();
-    let link = |it: dynamo_lessons::Entry| html! { <a href={format!("{base}#lesson={}", it.name)} {target}>{ it.title }</a> };
+    let link = |it: dynamo_lessons::SyllabusEntry| html! { <a href={format!("{base}#lesson={}", it.name)} {target}>{ it.title }</a> };
     html! { <p class="tour-lessons"><b>{ "Lessons:" }</b>{ for chapter.lessons().into_iter().map(link) }</p> }
 }

@@ -39,7 +39,7 @@ pub(crate) struct WriteProps {
     pub faults: Option<Html>,
     /// In an embed the form is one row, and the rest is under More.
     #[prop_or_default]
-    pub row: Option<Row>,
+    pub row: Option<ActionRow>,
     /// In a widget the row has only these controls, with a line for the result in place of More.
     #[prop_or_default]
     pub chosen: Option<ControlSet>,
@@ -67,7 +67,7 @@ impl Piece {
 
 /// The state of the row of actions.
 #[derive(Clone, PartialEq)]
-pub(crate) struct Row {
+pub(crate) struct ActionRow {
     /// What it has room for.
     pub(crate) bar: Bar,
     /// Whether More is open.
@@ -186,7 +186,7 @@ impl Drawing<'_> {
         pane("write-result", result, foot.unwrap_or_default())
     }
 
-    fn action_row(&self, row: &Row) -> Html {
+    fn action_row(&self, row: &ActionRow) -> Html {
         let pieces = Piece::ALL.iter().copied().filter(|piece| row.bar.has_piece(*piece));
         let is_open = *row.is_open;
         let more = row.is_open.setter();
@@ -205,7 +205,7 @@ impl Drawing<'_> {
         }
     }
 
-    fn more_panel(&self, row: &Row) -> Html {
+    fn more_panel(&self, row: &ActionRow) -> Html {
         let pieces = Piece::ALL.iter().copied().filter(|piece| !row.bar.has_piece(*piece));
         let result = result(&self.props.shown, self.state, false, Html::default());
         html! {

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use dynamo_core::RequestId;
 use dynamo_session::commands::what_if::WhatIf;
-use dynamo_session::commands::what_if::choices::{Choice, Row, menu};
+use dynamo_session::commands::what_if::choices::{Choice, SettingChoices, menu};
 use dynamo_session::session::Replaying;
 use dynamo_sim::history::BranchTree;
 use yew::prelude::*;
@@ -24,7 +24,7 @@ pub(crate) struct ChoicesProps {
     pub request: RequestId,
     /// The choices depend on the script.
     pub tree: Rc<BranchTree>,
-    /// The premise of the open replay. In its head, the list covers the rings until a choice is made.
+    /// What the open replay changes. In its head, the list covers the rings until a choice is made.
     #[prop_or_default]
     pub open: Option<WhatIf>,
 }
@@ -61,11 +61,11 @@ pub(crate) fn Choices(ChoicesProps { request, tree, open }: &ChoicesProps) -> Ht
             }
         })
     };
-    let choose = Callback::from(move |premise: WhatIf| {
+    let choose = Callback::from(move |what_if: WhatIf| {
         if is_in_replay {
             show.emit(false);
         }
-        dispatch.dispatch(Replaying::Open(premise));
+        dispatch.dispatch(Replaying::Open(what_if));
     });
     html! {
         <div class="alternatives-menu" {onkeydown}>
@@ -75,11 +75,11 @@ pub(crate) fn Choices(ChoicesProps { request, tree, open }: &ChoicesProps) -> Ht
     }
 }
 
-fn row(row: &Row, open: Option<&WhatIf>, choose: &Callback<WhatIf>) -> Html {
-    let button = |Choice { value, clause, premise }: &Choice| {
-        let is_shown = open.is_some_and(|open| open.has_values_of(premise));
-        let premise = premise.clone();
-        let onclick = choose.reform(move |_: MouseEvent| premise.clone());
+fn row(row: &SettingChoices, open: Option<&WhatIf>, choose: &Callback<WhatIf>) -> Html {
+    let button = |Choice { value, clause, what_if }: &Choice| {
+        let is_shown = open.is_some_and(|open| open.has_values_of(what_if));
+        let what_if = what_if.clone();
+        let onclick = choose.reform(move |_: MouseEvent| what_if.clone());
         for_command(html! {
             <button type="button" class="button is-small" aria-label={clause.clone()}
                 aria-current={is_shown.then_some("true")} {onclick}>{ value }</button>

@@ -3,7 +3,7 @@
 use dynamo_analysis::overview::Mode;
 use dynamo_explain::steps::StepKind;
 use dynamo_session::session::Session;
-use dynamo_session::shown::log::Entry;
+use dynamo_session::shown::log::LogEntry;
 use dynamo_session::shown::{Shown, trees};
 use dynamo_sim::trace::EventId;
 use yew::prelude::*;
@@ -122,7 +122,7 @@ pub(crate) fn narration(session: &Session, shown: &Shown, is_busy: bool) -> Html
         false => {
             let event = run.row_at(view.moment).filter(|_| session.offers().spoilers);
             let event = event.map(|it| {
-                format!(" {} {}", words::who(&it.row.who), Entry::of(shown, &it.row).what)
+                format!(" {} {}", words::who(&it.row.who), LogEntry::of(shown, &it.row).what)
             });
             Some(sentence(shown, None).unwrap_or_default() + &event.unwrap_or_default())
         }

@@ -60,7 +60,7 @@ pub(crate) fn Layers(LayersProps { sight, frame }: &LayersProps) -> Html {
         sight.is_animated
             && last.frame == frame
             && last.sight.is_fast == sight.is_fast
-            && sight.eyes.is_none()
+            && sight.viewed_node.is_none()
             && last.sight.has_selection_of(sight)
             && is_same_ring(&last.sight.view, &sight.view)
     });
@@ -145,7 +145,7 @@ impl PartialEq for RingProps {
     fn eq(&self, props: &Self) -> bool {
         let (one, other) = (&self.sight, &props.sight);
         self.frame == props.frame
-            && one.eyes.is_none()
+            && one.viewed_node.is_none()
             && one.has_selection_of(other)
             && is_same_ring(&one.view, &other.view)
     }

@@ -11,9 +11,9 @@ use crate::words::inspect;
 /// The note, if one is needed.
 pub(crate) fn note(shown: &Shown, dispatch: &Dispatch) -> Html {
     html! {
-        if let Some(node) = shown.eyes {
+        if let Some(node) = shown.viewed_node {
             <p class="eyes-said" data-say="text">
-                { inspect::eyes(&shown.view, shown.focus.as_ref(), node) }{ " " }
+                { inspect::viewed_node(&shown.view, shown.focus.as_ref(), node) }{ " " }
                 { tag::button("link", "Show the actual state", dispatch.callback::<MouseEvent>(Select::Belief(None))) }
             </p>
         } else if let Some(variant) = dispatch.session().pictured_variant() {

@@ -8,7 +8,7 @@ use dynamo_analysis::pick::Pick;
 use dynamo_check::audit::health::ClientOutcome;
 use dynamo_session::session::Branching;
 use dynamo_session::shown::health::{WHY_LATEST, counts};
-use dynamo_session::shown::pair::Beside;
+use dynamo_session::shown::pair::SecondRun;
 use dynamo_session::shown::ring_data::RingData;
 use dynamo_session::shown::{Shown, Side, sides};
 use dynamo_sim::{Command, english};
@@ -24,7 +24,7 @@ pub(crate) struct RingsProps {
     /// The shown run at the current moment.
     pub shown: Shown,
     /// The second run.
-    pub beside: Rc<Beside>,
+    pub beside: Rc<SecondRun>,
     /// Whether a press marks nodes and clients to cut off.
     pub cutting: bool,
     /// Called when marking begins or ends.

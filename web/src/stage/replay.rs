@@ -66,11 +66,11 @@ fn Replay(ReplayProps { open }: &ReplayProps) -> Html {
         }
     };
     // The menu keeps its place, and so the focus, while its own choice is being simulated.
-    let request = Option::as_ref(&comparison).map_or(open.premise().request, |it| it.request);
+    let request = Option::as_ref(&comparison).map_or(open.what_if().request, |it| it.request);
     let session = dispatch.session();
     let menu = match request {
         Some(request) if Surface::of(&session).commands => html! {
-            <Choices {request} tree={session.document.tree.clone()} open={open.premise().clone()} />
+            <Choices {request} tree={session.document.tree.clone()} open={open.what_if().clone()} />
         },
         _ => Html::default(),
     };

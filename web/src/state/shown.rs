@@ -7,7 +7,7 @@ use dynamo_session::selection::why;
 use dynamo_session::session::Session;
 use dynamo_session::shown::Shown;
 use dynamo_session::shown::health::Report;
-use dynamo_session::shown::pair::{Beside, Cache, beside};
+use dynamo_session::shown::pair::{Cache, SecondRun, beside};
 use dynamo_session::shown::watch::Watch;
 use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::View;
@@ -55,13 +55,13 @@ pub(crate) fn use_shown(session: &Session) -> Shown {
         pick: session.selection.pick.clone(),
         client: session.selection.client,
         entered: session.selection.entered,
-        eyes: session.selection.eyes,
+        viewed_node: session.selection.viewed_node,
         merging,
         why,
         comparison,
         report,
         step_view,
-        rest: session.rest().cloned(),
+        next_turn: session.next_turn().cloned(),
         status,
     }
 }
@@ -97,7 +97,7 @@ fn use_report(session: &Session, step: &StepView) -> Option<Rc<Report>> {
 
 /// The second run, if two runs are compared.
 #[hook]
-fn use_beside(session: &Session, shown: &View, events: usize) -> Option<Rc<Beside>> {
+fn use_beside(session: &Session, shown: &View, events: usize) -> Option<Rc<SecondRun>> {
     // On a small screen, a health chart leaves no room for the ring of a variant.
     let has_room = use_media(WIDE) || session.document.activity.staging().is_some();
     let cache = use_mut_ref(Cache::default);

@@ -94,7 +94,7 @@ pub(crate) fn StepList(props: &StepListProps) -> Html {
     let dispatch = use_dispatch();
     let fields = (*use_memo((), |()| Fields::new(dispatch.clone()))).clone();
     let (session, steps) = (dispatch.session(), run.index().steps.all());
-    let outline = Rc::new(Outline::of(run, session.document.activity.base_look()));
+    let outline = Rc::new(Outline::of(run, session.document.activity.base_arrangement()));
     // Steps that end together have one picture, so the playhead cannot tell them apart.
     let last_pressed = use_state_eq(|| 0);
     let end = |index: usize| steps.get(index).map(|it| it.end);
@@ -160,7 +160,7 @@ pub(crate) fn StepList(props: &StepListProps) -> Html {
                 if is_open {
                     if let Some(changed) = changed { { cautions::answer(&fields, changed, on_checked.clone()) } }
                     <QuestionForm fields={fields.clone()} outline={outline.clone()} run={run.clone()} {index} {defect} automatic={automatic.to_string()} />
-                    <Change fields={fields.clone()} {index} commands={session.step_commands(index)} document={session.handle()} step={session.document.step_id(index)} look={item.look} />
+                    <Change fields={fields.clone()} {index} commands={session.step_commands(index)} document={session.handle()} step={session.document.step_id(index)} arrangement={item.arrangement} />
                 }
             </li>
         }

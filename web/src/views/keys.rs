@@ -2,7 +2,7 @@
 
 use dynamo_analysis::condition::Copies;
 use dynamo_analysis::overview::Damage;
-use dynamo_analysis::replicas::{NodeRole, ReplicaStatus, Row, statuses};
+use dynamo_analysis::replicas::{NodeRole, ReplicaRow, ReplicaStatus, statuses};
 use dynamo_core::{Key, RequestId};
 use dynamo_explain::phrases::replicas::status_word;
 use dynamo_session::session::Select;
@@ -32,7 +32,7 @@ pub(crate) fn status_class(status: ReplicaStatus) -> &'static str {
 }
 
 /// The puts on which a primary is behind, although none of its own versions is superseded.
-pub(crate) fn hidden_lack(copies: &Copies<'_>, row: &Row) -> Option<Vec<RequestId>> {
+pub(crate) fn hidden_lack(copies: &Copies<'_>, row: &ReplicaRow) -> Option<Vec<RequestId>> {
     let (NodeRole::Primary { .. }, ReplicaStatus::Current | ReplicaStatus::Sibling) =
         (row.role, row.status)
     else {

@@ -5,7 +5,7 @@ use dynamo_analysis::causality::Question;
 use dynamo_analysis::overview::Mode;
 use dynamo_analysis::pick::Pick;
 use dynamo_analysis::replicas::duplicates::dots_of;
-use dynamo_analysis::replicas::{NodeRole, Notation, ReplicaStatus, Row, Version, rows};
+use dynamo_analysis::replicas::{NodeRole, Notation, ReplicaRow, ReplicaStatus, Version, rows};
 use dynamo_core::{Key, NodeId, Slot, Store};
 use dynamo_explain::phrases::Names;
 use dynamo_explain::phrases::clocks::version_clock;
@@ -39,7 +39,7 @@ pub(crate) fn replicas(shown: &Shown) -> Html {
     let Some(key) = &shown.focus else { return html! {} };
     let rows = rows(&shown.view, key);
     let copies = shown.run.copies(&shown.view, key);
-    let lack = |row: &Row| {
+    let lack = |row: &ReplicaRow| {
         let puts = hidden_lack(&copies, row)?;
         let missing = if puts.is_empty() {
             copies.replica(row.node).and_then(|own| missing_clock(&shown.view, own, &copies.latest))
@@ -83,7 +83,7 @@ pub(crate) fn replicas(shown: &Shown) -> Html {
     }
 }
 
-fn summary(rows: &[Row]) -> String {
+fn summary(rows: &[ReplicaRow]) -> String {
     let primaries = || rows.iter().filter(|row| matches!(row.role, NodeRole::Primary { .. }));
     let current = primaries().filter(|row| row.status == ReplicaStatus::Current).count();
     let state = match rows.iter().any(|row| row.status == ReplicaStatus::Sibling) {
@@ -158,7 +158,7 @@ struct ReplicaProps {
     role: String,
     /// What it lacks, unless its status says so.
     lack: Option<String>,
-    row: Row,
+    row: ReplicaRow,
     details: Vec<Details>,
     is_selected: bool,
 }

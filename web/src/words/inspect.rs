@@ -34,7 +34,7 @@ fn differences(view: &View, focus: Option<&Key>, node: NodeId) -> Vec<String> {
 }
 
 /// The same in one sentence.
-pub(crate) fn eyes(view: &View, focus: Option<&Key>, node: NodeId) -> String {
+pub(crate) fn viewed_node(view: &View, focus: Option<&Key>, node: NodeId) -> String {
     let all = differences(view, focus, node);
     match all.as_slice() {
         [] => format!("{}'s local view is up to date.", view.name(node)),

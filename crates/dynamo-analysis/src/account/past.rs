@@ -3,8 +3,8 @@
 use std::borrow::Cow;
 
 use dynamo_core::config::Detector;
-use dynamo_core::knob::Knob;
 use dynamo_core::membership::Membership;
+use dynamo_core::node_setting::NodeSetting;
 use dynamo_core::{Change, Endpoint, Fact, History, Message, NodeId, Operation};
 use dynamo_sim::links::Links;
 use dynamo_sim::machine::MachineFault;
@@ -204,7 +204,9 @@ impl<'a> Past<'a> {
         let now = EventId(self.trace.count_until(self.view.moment) as u32);
         let detector = match (by, last(at).and_then(|(_, record)| command(&record.event))) {
             (Endpoint::Client(_), _) => Detector::Timeouts,
-            (_, Some(Command::Set(Setting::Knob(Knob::Detector(detector))))) => *detector,
+            (_, Some(Command::Set(Setting::NodeSetting(NodeSetting::Detector(detector))))) => {
+                *detector
+            }
             _ if last(now).is_some() => return None,
             _ => self.view.settings.config.detector,
         };

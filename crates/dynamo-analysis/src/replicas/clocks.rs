@@ -24,14 +24,14 @@ const MOST_LISTED: usize = 10_000;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Clock {
     /// The entries, ordered by node; none under last-write-wins.
-    pub entries: Vec<Entry>,
+    pub entries: Vec<ClockEntry>,
     /// The coordinator's timestamp under last-write-wins.
     pub timestamp: Option<Time>,
 }
 
 /// The writes of one coordinator that a version includes.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Entry {
+pub struct ClockEntry {
     /// The coordinator.
     pub actor: Actor,
     /// Its display name, numbered as in transcripts if the node had earlier actors: `n1'2`.
@@ -42,9 +42,9 @@ pub struct Entry {
     pub beyond: Vec<u64>,
 }
 
-impl Entry {
+impl ClockEntry {
     /// Whether it includes every write of another entry of the same actor.
-    pub fn includes(&self, other: &Entry) -> bool {
+    pub fn includes(&self, other: &ClockEntry) -> bool {
         let has = |write: &u64| *write <= self.counter || self.beyond.contains(write);
         other.counter <= self.counter && other.beyond.iter().all(has)
     }
@@ -52,13 +52,14 @@ impl Entry {
 
 impl Clock {
     /// The entry of an actor.
-    pub fn entry(&self, actor: &Actor) -> Option<&Entry> {
+    pub fn entry(&self, actor: &Actor) -> Option<&ClockEntry> {
         self.entries.iter().find(|entry| entry.actor == *actor)
     }
 
     /// Whether it equals or descends from another clock; for timestamps, whether it is not older.
     pub fn includes(&self, other: &Clock) -> bool {
-        let has = |theirs: &Entry| self.entry(&theirs.actor).is_some_and(|it| it.includes(theirs));
+        let has =
+            |theirs: &ClockEntry| self.entry(&theirs.actor).is_some_and(|it| it.includes(theirs));
         self.timestamp >= other.timestamp && other.entries.iter().all(has)
     }
 }
@@ -176,7 +177,7 @@ impl<'a> Clocks<'a> {
     }
 
     fn labelled(&self, context: &CausalContext, unseen: &[Dot]) -> Clock {
-        let mut entries: Vec<Entry> = Vec::new();
+        let mut entries: Vec<ClockEntry> = Vec::new();
         // A view records only the last dot of a retried put, so an actor may be missing.
         let mut actors = self.actors.clone();
         actors.extend(context.actors().into_iter().filter(|it| !self.actors.contains(it)));
@@ -193,7 +194,7 @@ impl<'a> Clocks<'a> {
                 continue;
             }
             let name = self.view.name(actor.node());
-            let entry = Entry {
+            let entry = ClockEntry {
                 actor: *actor,
                 name: if earlier == 0 { name } else { format!("{name}'{}", earlier + 1) },
                 counter,

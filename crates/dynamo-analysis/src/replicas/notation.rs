@@ -10,7 +10,7 @@ use dynamo_core::{Key, NodeId, RequestId, Versions};
 use dynamo_sim::View;
 use dynamo_sim::trace::Trace;
 
-use super::clocks::{Clock, Clocks, Dotted, Entry};
+use super::clocks::{Clock, ClockEntry, Clocks, Dotted};
 use crate::inspect::history::{Past, born};
 
 /// Every pair of versions is compared, so a key with more writes than this keeps its dots.
@@ -94,11 +94,13 @@ fn plain_clock(view: &View, earlier: &[Write<'_>], seen: &CausalContext, dot: Do
         }
     }
     let entries =
-        counters.iter().filter(|(_, (_, latest))| *latest > 0).map(|(node, (_, latest))| Entry {
-            actor: Actor::named(*node),
-            name: view.name(*node),
-            counter: *latest,
-            beyond: Vec::new(),
+        counters.iter().filter(|(_, (_, latest))| *latest > 0).map(|(node, (_, latest))| {
+            ClockEntry {
+                actor: Actor::named(*node),
+                name: view.name(*node),
+                counter: *latest,
+                beyond: Vec::new(),
+            }
         });
     Clock { entries: entries.collect(), timestamp: None }
 }

@@ -5,8 +5,8 @@ use std::mem::discriminant;
 use std::ops::Range;
 
 use dynamo_core::id::Subject;
-use dynamo_core::knob::Knob;
 use dynamo_core::message::MessageName;
+use dynamo_core::node_setting::NodeSetting;
 use dynamo_core::{Change, Duration, Endpoint, Fact, NodeId, RequestId};
 use dynamo_sim::machine::MachineFault::{self, Clock, Fill, Free, Pause, Resume};
 use dynamo_sim::rate::Rate;
@@ -59,7 +59,7 @@ pub(crate) struct Faults {
 
 impl Faults {
     pub(crate) fn new(setup: &Setup) -> Self {
-        let detector = Setting::Knob(Knob::Detector(setup.config.detector));
+        let detector = Setting::NodeSetting(NodeSetting::Detector(setup.config.detector));
         let settings = [detector, Setting::Loss(setup.loss), Setting::Copies(setup.copies)];
         let fault = |origin: usize| Fault {
             command: Command::Set(settings[origin]),
@@ -272,15 +272,19 @@ impl Faults {
     /// What made the failure detector wrong on purpose since this event.
     pub(crate) fn wrong_detector(&self, since: EventId) -> Option<Source> {
         self.state((since, NOW), &|command| match command {
-            Command::Set(Setting::Knob(Knob::Detector(it))) => Some(is_wrong_on_purpose(*it)),
+            Command::Set(Setting::NodeSetting(NodeSetting::Detector(it))) => {
+                Some(is_wrong_on_purpose(*it))
+            }
             _ => None,
         })
     }
 
     /// Whether a coordinator may have stopped, or changed its timers, since this event.
     pub(crate) fn interrupts(&self, end: Endpoint, since: EventId) -> bool {
-        let is_knob = |it: &Command| matches!(it, Command::Set(Setting::Knob(_)));
-        self.halted(end, (since, NOW)).or_else(|| self.last((since, NOW), &is_knob)).is_some()
+        let is_node_setting = |it: &Command| matches!(it, Command::Set(Setting::NodeSetting(_)));
+        self.halted(end, (since, NOW))
+            .or_else(|| self.last((since, NOW), &is_node_setting))
+            .is_some()
     }
 
     pub(crate) fn wipe(&self, node: NodeId) -> Option<Source> {

@@ -141,7 +141,7 @@ pub(super) enum Step {
 
 /// A change and its stage.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Entry {
+pub struct ChangeRecord {
     /// The change.
     pub change: Change,
     /// Its stage.
@@ -153,7 +153,7 @@ pub struct Entry {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct History {
     #[serde(deserialize_with = "crate::collections::read_map")]
-    pub(super) changes: Map<Stamp, Entry>,
+    pub(super) changes: Map<Stamp, ChangeRecord>,
     /// The nodes that use the new ring, for each change in effect that some nodes do not follow
     /// yet.
     #[serde(deserialize_with = "crate::collections::read_map")]
@@ -196,7 +196,7 @@ impl History {
         let stamp = Stamp { time: now.0.max(last.saturating_add(1)), by };
         let is_deferred = change.joiner().is_some_and(|node| self.is_fenced(node));
         let stage = Stage::Announced(if is_deferred { Set::new() } else { Set::from([by]) });
-        self.changes.insert(stamp, Entry { change, stage });
+        self.changes.insert(stamp, ChangeRecord { change, stage });
         stamp
     }
 
@@ -218,7 +218,8 @@ impl History {
     /// Marks that an old owner has copied all that it loses by a change, and how many removals it
     /// knew of.
     pub fn give(&mut self, stamp: Stamp, node: NodeId, removals: u16) {
-        if let Some(Entry { stage: Stage::Agreed(given), .. }) = self.changes.get_mut(&stamp) {
+        if let Some(ChangeRecord { stage: Stage::Agreed(given), .. }) = self.changes.get_mut(&stamp)
+        {
             given.insert(node, removals);
         }
     }
@@ -247,12 +248,12 @@ impl History {
     }
 
     /// Every change, in the order of stamps.
-    pub fn iter(&self) -> impl DoubleEndedIterator<Item = (&Stamp, &Entry)> {
+    pub fn iter(&self) -> impl DoubleEndedIterator<Item = (&Stamp, &ChangeRecord)> {
         self.changes.iter()
     }
 
     /// The change with this stamp.
-    pub fn get(&self, stamp: &Stamp) -> Option<&Entry> {
+    pub fn get(&self, stamp: &Stamp) -> Option<&ChangeRecord> {
         self.changes.get(stamp)
     }
 
@@ -291,14 +292,14 @@ impl History {
 
     /// Every change that is or will be in the ring. A join is void if its node was removed before
     /// the join was complete.
-    pub(super) fn valid(&self) -> impl Iterator<Item = (Stamp, &Entry)> {
+    pub(super) fn valid(&self) -> impl Iterator<Item = (Stamp, &ChangeRecord)> {
         let removals =
             self.changes.iter().filter_map(|(at, it)| Some((it.change.dead_node()?, *at)));
         let mut last_removal = Map::new();
         for (node, stamp) in removals {
             last_removal.insert(node, stamp);
         }
-        let is_void = move |stamp: &Stamp, entry: &Entry| {
+        let is_void = move |stamp: &Stamp, entry: &ChangeRecord| {
             let Some(node) = entry.change.joiner() else { return false };
             entry.stage != Stage::InEffect && last_removal.get(&node) > Some(stamp)
         };
@@ -307,7 +308,7 @@ impl History {
     }
 
     /// The number of stages that a change has yet to reach.
-    pub(super) fn steps_left(&self, stamp: &Stamp, entry: &Entry) -> u8 {
+    pub(super) fn steps_left(&self, stamp: &Stamp, entry: &ChangeRecord) -> u8 {
         match entry.stage {
             Stage::Announced(_) => 3,
             Stage::Agreed(_) => 2,
@@ -316,8 +317,8 @@ impl History {
     }
 
     /// The change that is under way: the first of the most advanced ones that are not over.
-    pub(super) fn first_open(&self) -> Option<(Stamp, &Entry)> {
-        let steps_left = |(stamp, entry): &(Stamp, &Entry)| self.steps_left(stamp, entry);
+    pub(super) fn first_open(&self) -> Option<(Stamp, &ChangeRecord)> {
+        let steps_left = |(stamp, entry): &(Stamp, &ChangeRecord)| self.steps_left(stamp, entry);
         self.valid().filter(|it| steps_left(it) > 0).min_by_key(steps_left)
     }
 }

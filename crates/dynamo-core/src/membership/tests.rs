@@ -59,7 +59,7 @@ fn history() -> impl Strategy<Value = History> {
             if let Some(all) = followers.filter(|_| stage == Stage::InEffect) {
                 history.followers.insert(stamp, all.into_iter().map(node).collect());
             }
-            history.changes.insert(stamp, Entry { change: change(stamp), stage });
+            history.changes.insert(stamp, ChangeRecord { change: change(stamp), stage });
         }
         history
     })

@@ -94,7 +94,7 @@ impl Node {
         let Some(bootstrap) = &mut self.bootstrap else { return };
         match input {
             Input::Done { ticket, outcome } => self.disk_answered(ticket, outcome, effects),
-            Input::Turned(knob) => Shared::make_mut(&mut self.config).turn(knob),
+            Input::Turned(node_setting) => Shared::make_mut(&mut self.config).turn(node_setting),
             Input::Told(change) => {
                 let why = BadChange::RingUnknown(self.id());
                 effects.note(Fact::ChangeRefused { change, why });

@@ -29,13 +29,13 @@ use crate::collections::Map;
 use crate::config::{Config, CoordinatorChoice, Detector};
 use crate::effect::{Effect, Effects, Fact, Input, Timer};
 use crate::id::{Boot, ClientId, Endpoint, NodeId, Poll, RequestId, Subject, Zone};
-use crate::knob::{Interval, Knob};
 use crate::membership::Membership;
 use crate::message::{Message, Put};
 use crate::node::Node;
 use crate::node::coordinator::Rounds;
 use crate::node::detector::FailureDetector;
 use crate::node::retry::Attempt;
+use crate::node_setting::{Interval, NodeSetting};
 use crate::ring::{Ring, RingCopy};
 use crate::shared::Shared;
 use crate::time::{Duration, LocalTime};
@@ -52,7 +52,7 @@ pub enum Call {
     /// A timer has fired.
     Fired(Timer),
     /// A setting has changed.
-    Turned(Knob),
+    Turned(NodeSetting),
 }
 
 /// The library of one client.
@@ -152,7 +152,7 @@ impl ClientRouter {
                 }
                 self.read(now, Input::Received { from, message }, chance, effects);
             }
-            Call::Turned(knob) => self.reconfigure(now, knob, effects),
+            Call::Turned(node_setting) => self.reconfigure(now, node_setting, effects),
             Call::Fired(Timer::RingPoll) => self.poll(chance, true, effects),
             Call::Fired(Timer::Probe(node)) => self.probe(node, effects),
             Call::Fired(Timer::Handover(request)) => {
@@ -168,17 +168,17 @@ impl ClientRouter {
     }
 
     /// Requests that are under way keep their time limits, and the timer is set anew, as at a node.
-    fn reconfigure(&mut self, now: LocalTime, knob: Knob, effects: &mut Effects) {
-        match knob {
+    fn reconfigure(&mut self, now: LocalTime, node_setting: NodeSetting, effects: &mut Effects) {
+        match node_setting {
             // Nodes send no heartbeats to clients.
-            Knob::Detector(_) => return,
-            Knob::Interval(Interval::RingPollEvery, length) if self.asked.is_none() => {
+            NodeSetting::Detector(_) => return,
+            NodeSetting::Interval(Interval::RingPollEvery, length) if self.asked.is_none() => {
                 self.due = now + length;
                 effects.arm(Timer::RingPoll, length);
             }
             _ => {}
         }
-        Shared::make_mut(&mut self.coordinator.config).turn(knob);
+        Shared::make_mut(&mut self.coordinator.config).turn(node_setting);
     }
 
     fn begin(&mut self, now: LocalTime, request: Message, chance: u64, effects: &mut Effects) {

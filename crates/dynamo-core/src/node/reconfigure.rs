@@ -5,27 +5,29 @@
 //! new period that differs from node to node, as after a start.
 
 use crate::effect::{Effects, Timer};
-use crate::knob::{Interval, Knob};
 use crate::node::Node;
+use crate::node_setting::{Interval, NodeSetting};
 use crate::shared::Shared;
 use crate::time::Duration;
 
 impl Node {
-    pub(super) fn reconfigure(&mut self, knob: Knob, effects: &mut Effects) {
-        Shared::make_mut(&mut self.config).turn(knob);
-        match knob {
-            Knob::Interval(interval, length) => self.restart_timer(interval, length, effects),
-            Knob::ExchangeEvery(period) => {
+    pub(super) fn reconfigure(&mut self, node_setting: NodeSetting, effects: &mut Effects) {
+        Shared::make_mut(&mut self.config).turn(node_setting);
+        match node_setting {
+            NodeSetting::Interval(interval, length) => {
+                self.restart_timer(interval, length, effects)
+            }
+            NodeSetting::ExchangeEvery(period) => {
                 if period.is_none() {
                     effects.disarm(Timer::Exchange);
                 }
                 self.schedule_exchange(self.boot.nonce >> 20, effects);
             }
-            Knob::Detector(detector) => {
+            NodeSetting::Detector(detector) => {
                 self.detector.set_kind(detector);
                 self.restart_heartbeats(effects);
             }
-            Knob::Coordinator(_) | Knob::BackgroundSlices(_) => {}
+            NodeSetting::Coordinator(_) | NodeSetting::BackgroundSlices(_) => {}
         }
     }
 

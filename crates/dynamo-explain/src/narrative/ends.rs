@@ -7,18 +7,18 @@ use dynamo_core::Change;
 use dynamo_core::membership::Stage;
 use dynamo_sim::{Moment, Run, View, english};
 
-use super::Row;
+use super::NarrativeRow;
 use crate::phrases::members::completed;
 use crate::phrases::{Names, members};
 use crate::steps::obstacles::{repair_wait, waits};
 use crate::steps::{End, RunStep, StepKind, Steps};
 
-fn row(moment: Moment, name: &str, sentence: String) -> Row {
-    Row { sentences: vec![sentence], ..Row::new(moment, name) }
+fn row(moment: Moment, name: &str, sentence: String) -> NarrativeRow {
+    NarrativeRow { sentences: vec![sentence], ..NarrativeRow::new(moment, name) }
 }
 
 /// The ends of manual repairs, the tombstones that stay, and fences.
-pub(super) fn of_repairs(run: &Run, steps: &Steps, last: &View) -> Vec<Row> {
+pub(super) fn of_repairs(run: &Run, steps: &Steps, last: &View) -> Vec<NarrativeRow> {
     let (mut rows, mut cursor) = (Vec::new(), run.cursor());
     for ending in steps.endings() {
         let name = match ending.end {
@@ -31,7 +31,7 @@ pub(super) fn of_repairs(run: &Run, steps: &Steps, last: &View) -> Vec<Row> {
         };
         cursor.seek(run, ending.moment);
         let told = row(ending.moment, name, ending.sentence(cursor.view()));
-        rows.push(Row { is_flagged: ending.is_failure(), ..told });
+        rows.push(NarrativeRow { is_flagged: ending.is_failure(), ..told });
     }
     for node in steps.open_repairs() {
         let sentence = repair_wait(last, node).unwrap_or_else(|| {
@@ -61,8 +61,8 @@ impl Changes {
         view: &View,
         step: &RunStep,
         next: Option<&RunStep>,
-        row: &mut Row,
-    ) -> Vec<Row> {
+        row: &mut NarrativeRow,
+    ) -> Vec<NarrativeRow> {
         let is_spreading =
             next.is_some_and(|next| matches!(next.kind, StepKind::Gossip | StepKind::Rebalance));
         // The captions of several steps can name the same wait.
@@ -79,16 +79,16 @@ impl Changes {
     }
 
     /// A row for each change that has completed while another is still pending.
-    pub(super) fn complete_before_others(&mut self, view: &View) -> Vec<Row> {
+    pub(super) fn complete_before_others(&mut self, view: &View) -> Vec<NarrativeRow> {
         done(view, &self.ordered.take_completed_before_others(view))
     }
 
-    fn complete(&mut self, view: &View) -> Vec<Row> {
+    fn complete(&mut self, view: &View) -> Vec<NarrativeRow> {
         done(view, &self.ordered.take_completed(view))
     }
 
     /// The last word on the changes that are left when the run ends.
-    pub(super) fn finish(mut self, view: &View) -> Vec<Row> {
+    pub(super) fn finish(mut self, view: &View) -> Vec<NarrativeRow> {
         let (mut rows, stall) = (self.complete(view), Stall::of(view));
         for change in self.ordered.open() {
             let name = english::capitalized(&members::change(change, Names::of(view)));
@@ -99,14 +99,17 @@ impl Changes {
                 None => format!("{name} is unfinished when the run ends."),
             };
             if !self.waits.contains(&sentence) {
-                rows.push(Row { is_flagged: !is_stored, ..row(view.moment, "end", sentence) });
+                rows.push(NarrativeRow {
+                    is_flagged: !is_stored,
+                    ..row(view.moment, "end", sentence)
+                });
             }
         }
         rows
     }
 }
 
-fn done(view: &View, changes: &[Change]) -> Vec<Row> {
+fn done(view: &View, changes: &[Change]) -> Vec<NarrativeRow> {
     let names = Names::of(view);
     changes.iter().map(|change| row(view.moment, "done", completed(change, names))).collect()
 }

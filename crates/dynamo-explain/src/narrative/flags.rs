@@ -10,7 +10,7 @@ use dynamo_core::{Key, RequestId};
 use dynamo_sim::trace::{Access, EventId};
 use dynamo_sim::{Run, View};
 
-use super::Row;
+use super::NarrativeRow;
 use crate::notes::{Note, notes};
 use crate::phrases::conflicts;
 use crate::steps::explanation::opening;
@@ -73,11 +73,11 @@ pub(super) fn losses(
     view: &View,
     own: &BTreeSet<RequestId>,
     causes: &Causes,
-) -> Vec<Row> {
+) -> Vec<NarrativeRow> {
     let naming = Naming::new(view, Style::Values);
     let row = |name: &str, event: EventId, sentences: Vec<String>| {
         let moment = run.trace().get(event)?.moment;
-        Some(Row { sentences, is_flagged: true, ..Row::new(moment, name) })
+        Some(NarrativeRow { sentences, is_flagged: true, ..NarrativeRow::new(moment, name) })
     };
     let write = |key: &Key, put: RequestId| {
         format!("{}’s write of {} to {key}", put.client, naming.name(key, &[put]))

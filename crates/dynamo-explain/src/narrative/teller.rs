@@ -10,7 +10,7 @@ use dynamo_sim::{Run, TraceEvent, View};
 
 use super::flags::Causes;
 use super::reading::Reading;
-use super::{MOST_LISTED, Row, list};
+use super::{MOST_LISTED, NarrativeRow, list};
 use crate::phrases::Names;
 use crate::steps::naming::{Naming, Style};
 use crate::steps::obstacles::one_sided;
@@ -33,7 +33,7 @@ pub(super) struct Teller<'a> {
 }
 
 impl Teller<'_> {
-    pub(super) fn step(&self, step: &RunStep, effects: &[Effect]) -> Vec<Row> {
+    pub(super) fn step(&self, step: &RunStep, effects: &[Effect]) -> Vec<NarrativeRow> {
         if step.kind == StepKind::Request && step.requests.len() <= MOST_LISTED {
             return step
                 .requests
@@ -43,8 +43,10 @@ impl Teller<'_> {
         }
         let (view, trace) = (self.view, self.run.trace());
         let moment = if step.commands.is_empty() { step.end } else { step.start };
-        let mut row =
-            Row { is_flagged: step.failures > 0, ..Row::new(moment, &step.name(self.run)) };
+        let mut row = NarrativeRow {
+            is_flagged: step.failures > 0,
+            ..NarrativeRow::new(moment, &step.name(self.run))
+        };
         let key = step.key.as_ref().filter(|key| effects.iter().all(|effect| effect.key == **key));
         let has_letters =
             !matches!(step.kind, StepKind::Comparison | StepKind::Repair | StepKind::Collection);
@@ -91,7 +93,7 @@ impl Teller<'_> {
         keys.len() == found as usize && self.reading.steps.ending(step.record).is_none()
     }
 
-    fn request(&self, id: RequestId, effects: &[Effect]) -> Option<Row> {
+    fn request(&self, id: RequestId, effects: &[Effect]) -> Option<NarrativeRow> {
         let (request, trace) = (self.view.requests.get(&id)?, self.run.trace());
         let (key, naming) = (&request.started.key, Naming::new(self.view, Style::Values));
         let tries = || format!("tries to write {}", naming.name(key, &[id]));
@@ -100,7 +102,7 @@ impl Teller<'_> {
             Access::Put { value: None, .. } => ("delete", tries()),
             Access::Put { .. } => ("put", tries()),
         };
-        let mut row = Row::new(trace.get(request.event)?.moment, verb);
+        let mut row = NarrativeRow::new(trace.get(request.event)?.moment, verb);
         row.name_key(key);
         row.is_flagged =
             matches!(request.ended, Some((_, Ended::Failed(_) | Ended::Unknown(_), _)));
@@ -123,7 +125,7 @@ impl Teller<'_> {
     }
 
     /// One step can have several commands, and its last caption names only one.
-    fn commands(&self, step: &RunStep, row: &mut Row) {
+    fn commands(&self, step: &RunStep, row: &mut NarrativeRow) {
         let cues = self.reading.cues.get(&step.id).into_iter().flatten().copied();
         let names = Names::of(self.view);
         for id in cues.chain([step.record]).collect::<BTreeSet<_>>() {

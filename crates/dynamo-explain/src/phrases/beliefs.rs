@@ -8,25 +8,25 @@ use super::{Names, members};
 /// A difference in a sentence; `letters` spells versions.
 pub fn said(
     difference: &Difference,
-    eyes: NodeId,
+    viewed_node: NodeId,
     letters: &dyn Fn(&[RequestId]) -> String,
     names: Names<'_>,
 ) -> String {
-    let eyes = names.node(eyes);
+    let viewed_node = names.node(viewed_node);
     match difference {
         Difference::TakenForDead(node) => {
-            format!("{eyes} suspects {}, which is actually up.", names.node(*node))
+            format!("{viewed_node} suspects {}, which is actually up.", names.node(*node))
         }
         Difference::TakenForAlive(node) => {
-            format!("{eyes} has not detected that {} is down.", names.node(*node))
+            format!("{viewed_node} has not detected that {} is down.", names.node(*node))
         }
         Difference::NotHeard(it) => {
-            format!("{eyes} has not learned of {}.", members::change(it, names))
+            format!("{viewed_node} has not learned of {}.", members::change(it, names))
         }
         Difference::Behind(it) => {
-            format!("{eyes} has an outdated status for {}.", members::change(it, names))
+            format!("{viewed_node} has an outdated status for {}.", members::change(it, names))
         }
-        Difference::Lacks(puts) => format!("{eyes} has not received {}.", letters(puts)),
+        Difference::Lacks(puts) => format!("{viewed_node} has not received {}.", letters(puts)),
         Difference::Cut => {
             "The network is partitioned, which a node cannot observe directly.".into()
         }

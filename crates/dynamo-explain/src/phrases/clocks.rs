@@ -1,7 +1,7 @@
 //! Clocks as text: `[n1:2, n3:1]`, a timestamp, or a dot with its context (4.4).
 
 use dynamo_analysis::replicas::duplicates::dots_of;
-use dynamo_analysis::replicas::{Clock, Entry, Notation};
+use dynamo_analysis::replicas::{Clock, ClockEntry, Notation};
 use dynamo_core::clock::Dot;
 use dynamo_core::{RequestId, Versions};
 
@@ -40,12 +40,12 @@ pub fn distinguishing_clock(
     Some(shortened(&notation.clock(set, dot), dot))
 }
 
-fn entry_text(entry: &Entry) -> String {
+fn entry_text(entry: &ClockEntry) -> String {
     format!("{}:{}", entry.name, included_writes(entry))
 }
 
 /// The writes that an entry includes: `2`, or `{1–3,5}` if there is a gap.
-pub fn included_writes(entry: &Entry) -> String {
+pub fn included_writes(entry: &ClockEntry) -> String {
     if entry.beyond.is_empty() {
         return entry.counter.to_string();
     }

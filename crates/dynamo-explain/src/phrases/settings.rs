@@ -1,7 +1,7 @@
 //! Settings in words, without the syntax of a script.
 
 use dynamo_core::Strictness;
-use dynamo_core::knob::Knob;
+use dynamo_core::node_setting::NodeSetting;
 use dynamo_sim::english;
 use dynamo_sim::latency::{Latency, Model};
 use dynamo_sim::script::{LinkCommand, Setting};
@@ -13,7 +13,9 @@ use super::text::{length, listed};
 pub(crate) fn setting(setting: &Setting) -> String {
     let (spec, value) = setting.describe();
     let value = match *setting {
-        Setting::Knob(Knob::ExchangeEvery(None)) => return "anti-entropy is off".into(),
+        Setting::NodeSetting(NodeSetting::ExchangeEvery(None)) => {
+            return "anti-entropy is off".into();
+        }
         Setting::Mode(Strictness::Primaries(count)) => {
             return sloppy_with_primaries(count).to_lowercase();
         }

@@ -1,6 +1,6 @@
 //! The sentences that appear when the pointer rests on a part of the picture.
 
-use dynamo_analysis::preference::{Choice, Step, is_down};
+use dynamo_analysis::preference::{Choice, WalkStep, is_down};
 use dynamo_analysis::replicas::NodeRole;
 use dynamo_core::{Duration, Endpoint, Key, NodeId, RequestId};
 use dynamo_sim::{View, english};
@@ -18,7 +18,7 @@ pub const ALREADY_LISTED: &str = "Skipped: this node is already in the preferenc
 pub const SKIPPED_ZONE: &str = "skipped, to spread the replicas across zones";
 
 /// A node on the walk.
-pub fn walk_step(view: &View, step: &Step) -> String {
+pub fn walk_step(view: &View, step: &WalkStep) -> String {
     let role = match step.choice {
         Choice::Primary => role_words(NodeRole::Primary { rank: step.rank }, view),
         Choice::Fallback(owner) => role_words(NodeRole::Fallback { owner }, view),

@@ -4,7 +4,7 @@
 use dynamo_core::Strictness;
 use dynamo_lab::measure::Measure;
 use dynamo_lab::tune::{
-    Configuration, Depth, Inputs, Rating, Requirement, Row, Trial, TuneInput, Tuning,
+    AdviceRow, Configuration, Depth, Inputs, Rating, Requirement, Trial, TuneInput, Tuning,
 };
 use dynamo_sim::{Run, Script};
 
@@ -30,7 +30,7 @@ pub fn tuned(text: &str, runs: u64, depth: Depth) -> Tuning {
     tuned_from(text, 0, runs, depth)
 }
 
-fn row<'a>(tuning: &'a Tuning, name: &str) -> Row<'a> {
+fn row<'a>(tuning: &'a Tuning, name: &str) -> AdviceRow<'a> {
     tuning.rows().into_iter().find(|row| row.configuration.to_string() == name).expect(name)
 }
 
@@ -81,7 +81,7 @@ fn latencies_are_order_statistics_of_round_trips() {
         };
         known.entry((n, needed)).or_insert_with(compute).clone()
     };
-    for Row { configuration: it, trial: Trial { figures, .. }, .. } in &tuning.rows() {
+    for AdviceRow { configuration: it, trial: Trial { figures, .. }, .. } in &tuning.rows() {
         let ([remote, _, own_read], [_, forwarded, own_write]) =
             (times(it.n, it.r), times(it.n, it.w));
         let read = (own_read, remote, 0.3);
@@ -110,7 +110,7 @@ fn unavailable(it: Configuration, needed: u8, reached: &[u8]) -> f64 {
 fn failures_with_nodes_down_follow_the_quorum_arithmetic() {
     for (failure, up) in [("one-down", &[1, 2, 3, 4][..]), ("two-down", &[1, 2, 3])] {
         let tuning = tuned(&format!("failure={failure}"), 1, Depth::All);
-        for Row { configuration: it, trial: Trial { result, figures, .. }, unmet, .. } in
+        for AdviceRow { configuration: it, trial: Trial { result, figures, .. }, unmet, .. } in
             &tuning.rows()
         {
             let has_dead_keys = usize::from(it.n) <= 5 - up.len();
@@ -136,7 +136,8 @@ fn failures_with_nodes_down_follow_the_quorum_arithmetic() {
 #[test]
 fn each_side_of_a_partition_follows_the_quorum_arithmetic() {
     let tuning = tuned("failure=partition&percentile=99", 2, Depth::All);
-    for Row { configuration: it, trial: Trial { figures, sides, .. }, unmet, .. } in &tuning.rows()
+    for AdviceRow { configuration: it, trial: Trial { figures, sides, .. }, unmet, .. } in
+        &tuning.rows()
     {
         assert_eq!(unmet.has(Requirement::Failure), figures.columns[2].value > Some(0.0), "{it}");
         let failures = sides.iter().map(|(_, side)| &side.columns[2]);
@@ -162,7 +163,7 @@ fn each_side_of_a_partition_follows_the_quorum_arithmetic() {
 fn a_lost_data_centre_loses_only_writes_that_no_other_had_acknowledged() {
     let tuning =
         tuned("nodes=3&data-centres=3&failure=data-centre-lost&percentile=95", 3, Depth::All);
-    for Row { configuration: it, trial: Trial { figures, .. }, unmet, .. } in &tuning.rows() {
+    for AdviceRow { configuration: it, trial: Trial { figures, .. }, unmet, .. } in &tuning.rows() {
         assert_eq!(unmet.has(Requirement::Failure), it.r == 3 || it.w == 3, "{it}");
         assert_eq!(figures.columns[4].value > Some(0.0), it.w == 1, "{it}");
         assert_eq!(figures.columns[2].value > Some(0.0), it.r == 3 || it.w == 3, "{it}");

@@ -3,7 +3,7 @@
 
 use dynamo_core::collections::Map;
 
-use super::{Entry, canonical, fields, is_number};
+use super::{JsonEntry, canonical, fields, is_number};
 
 /// Fields that usually identify a record, in order of preference.
 const IDENTIFIERS: [&str; 6] = ["id", "_id", "sku", "key", "item", "name"];
@@ -31,7 +31,7 @@ impl Matching {
         offered.insert(usize::from(!has_one_length || are_names(&all)), Matching::Position);
         let first = arrays.iter().flatten().next().and_then(|it| fields(it)).unwrap_or_default();
         let mut ranked = Vec::new();
-        for (at, Entry { name, .. }) in first.iter().enumerate() {
+        for (at, JsonEntry { name, .. }) in first.iter().enumerate() {
             let ids = |array: &Vec<&str>| array.iter().map(|it| id(it, name)).collect();
             if !arrays.iter().map(ids).all(|it: Option<Vec<_>>| it.is_some_and(are_unique)) {
                 continue;
@@ -68,25 +68,25 @@ impl Matching {
     }
 
     /// The items of one version, with the names that match them.
-    pub fn entries<'a>(&self, items: &[&'a str]) -> Vec<Entry<'a>> {
+    pub fn entries<'a>(&self, items: &[&'a str]) -> Vec<JsonEntry<'a>> {
         let entry = |(index, &value): (usize, &&'a str)| {
             let name = match self {
                 Matching::Field(field) => id(value, field),
                 Matching::Whole => None,
                 Matching::Position => Some(index.to_string()),
             };
-            Entry { name: name.unwrap_or_else(|| canonical(value)), prefix: "", value }
+            JsonEntry { name: name.unwrap_or_else(|| canonical(value)), prefix: "", value }
         };
         items.iter().enumerate().map(entry).collect()
     }
 }
 
 /// An entry, and its value in each column.
-pub type Matched<'a> = (&'a Entry<'a>, Vec<Option<&'a str>>);
+pub type Matched<'a> = (&'a JsonEntry<'a>, Vec<Option<&'a str>>);
 
 /// The distinct entries of all lists, and their order in each. A repeated item counts each time.
 pub fn matched<'a>(
-    lists: &'a [Vec<Entry<'a>>],
+    lists: &'a [Vec<JsonEntry<'a>>],
     columns: &[usize],
 ) -> (Vec<Matched<'a>>, Vec<Vec<usize>>) {
     let (mut all, mut orders) = (Vec::<Matched<'a>>::new(), vec![Vec::new(); lists.len()]);

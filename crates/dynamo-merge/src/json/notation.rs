@@ -1,6 +1,6 @@
 //! Splits a JSON object, a JSON array or a plain list into its entries.
 
-use crate::json::{self, Entry, offset};
+use crate::json::{self, JsonEntry, offset};
 
 /// An item of a plain list has at most this many words. More are probably prose.
 const MOST_WORDS: usize = 4;
@@ -19,8 +19,8 @@ pub enum Notation {
 
 impl Notation {
     /// The entries of a text, if it is in this notation.
-    pub fn entries(self, text: &str) -> Option<Vec<Entry<'_>>> {
-        let item = |name, value| Entry { name, prefix: "", value };
+    pub fn entries(self, text: &str) -> Option<Vec<JsonEntry<'_>>> {
+        let item = |name, value| JsonEntry { name, prefix: "", value };
         match self {
             Notation::Object => json::fields(text),
             // Their names depend on how the array is read.
@@ -44,9 +44,9 @@ impl Notation {
     }
 
     /// What a text has before, between and after its entries.
-    pub(crate) fn punctuation(self, text: &str, entries: &[Entry<'_>]) -> [String; 3] {
-        let start = |it: &Entry<'_>| offset(text, it.value) - it.prefix.len();
-        let end = |it: &Entry<'_>| offset(text, it.value) + it.value.len();
+    pub(crate) fn punctuation(self, text: &str, entries: &[JsonEntry<'_>]) -> [String; 3] {
+        let start = |it: &JsonEntry<'_>| offset(text, it.value) - it.prefix.len();
+        let end = |it: &JsonEntry<'_>| offset(text, it.value) + it.value.len();
         let mut all = match self {
             Notation::Object => ["{", ",", "}"],
             Notation::Array => ["[", ",", "]"],

@@ -12,7 +12,7 @@ use crate::row::{Cell, Heading};
 /// What a line of the cards shows.
 pub(crate) enum Place<'a> {
     Heading(&'a Heading),
-    Row(usize),
+    MergeRow(usize),
 }
 
 /// All headings and rows of a table.
@@ -96,9 +96,9 @@ impl Table {
         let original = self.original(part, cells, columns);
         let columns = if original.is_some() { original.as_slice() } else { columns };
         match &part.shape {
-            Shape::Cells => outline.extend(part.rows.clone().map(Place::Row)),
+            Shape::Cells => outline.extend(part.rows.clone().map(Place::MergeRow)),
             Shape::Optional(inner) => {
-                outline.extend([Place::Row(part.rows.start)]);
+                outline.extend([Place::MergeRow(part.rows.start)]);
                 self.outline_part(inner, cells, columns, outline);
             }
             Shape::Entries(entries) => {
@@ -115,7 +115,7 @@ impl Table {
                 if entries.notation != Notation::Object {
                     outline.reorder_items(entries, &shown, &spans);
                 }
-                outline.extend(entries.order_row.map(Place::Row));
+                outline.extend(entries.order_row.map(Place::MergeRow));
             }
         }
     }

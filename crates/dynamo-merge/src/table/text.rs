@@ -6,7 +6,7 @@ use itertools::Itertools;
 
 use super::{Entries, Path, Reading, Shape, Table, cells};
 use crate::evidence::{self, Evidence};
-use crate::json::{Entry, Matching, Notation};
+use crate::json::{JsonEntry, Matching, Notation};
 use crate::plain;
 use crate::plain::{FIELDS, ITEMS};
 use crate::row::{Doubt, Heading, RowKind};
@@ -86,7 +86,7 @@ impl Table {
         let fields = fields.collect_vec();
         let lists =
             fields.iter().map(|line| line.iter().map(|it| entry(it.text, it.text)).collect());
-        let lists: Vec<Vec<Entry<'_>>> = lists.collect();
+        let lists: Vec<Vec<JsonEntry<'_>>> = lists.collect();
         self.limit_stable_row_indices(texts, &lists);
         let mut entries = self.entries(Notation::Commas, Some(ITEMS), &lists, texts, path);
         let items = fields[..self.sources.len()].iter().flatten().collect_vec();
@@ -101,7 +101,7 @@ impl Table {
         let list = |text: &Option<_>| {
             lines(text.unwrap_or_default()).into_iter().map(|line| entry(line, line)).collect()
         };
-        let lists: Vec<Vec<Entry<'_>>> = texts.iter().map(list).collect();
+        let lists: Vec<Vec<JsonEntry<'_>>> = texts.iter().map(list).collect();
         self.limit_stable_row_indices(texts, &lists);
         self.entries(Notation::Commas, Some(ITEMS), &lists, texts, path)
     }
@@ -126,7 +126,7 @@ impl Table {
         let lists = tables.iter().map(|(lines, style)| {
             lines.iter().map(|line| entry(&key(line, **style), line)).collect()
         });
-        let lists: Vec<Vec<Entry<'_>>> = lists.collect();
+        let lists: Vec<Vec<JsonEntry<'_>>> = lists.collect();
         let path = Path { reading: Reading::Line, ..path.clone() };
         let mut entries = self.entries(Notation::Commas, Some(FIELDS), &lists, texts, &path);
         // No sibling shows the separator if each has a single line.
@@ -159,7 +159,7 @@ impl Table {
             let numbered = line.iter().zip(1..);
             numbered.map(|(field, number)| entry(&format!("field {number}"), field.text)).collect()
         });
-        let lists: Vec<Vec<Entry<'_>>> = lists.collect();
+        let lists: Vec<Vec<JsonEntry<'_>>> = lists.collect();
         let path = Path { reading: Reading::Field, ..path.clone() };
         let entries = self.entries(Notation::Commas, Some(FIELDS), &lists, lines, &path);
         self.mark_unclear(&entries, &fields);
@@ -199,7 +199,7 @@ impl Table {
     }
 
     /// Earlier releases split at every comma. Their row numbers hold only if that gives these items.
-    fn limit_stable_row_indices(&mut self, texts: &[Option<&str>], lists: &[Vec<Entry<'_>>]) {
+    fn limit_stable_row_indices(&mut self, texts: &[Option<&str>], lists: &[Vec<JsonEntry<'_>>]) {
         let is_unchanged = texts.iter().zip(lists).all(|(text, list)| {
             let released = Notation::Commas.entries(text.unwrap_or_default()).unwrap_or_default();
             released.iter().map(|it| it.value).eq(list.iter().map(|it| it.value))
@@ -239,6 +239,6 @@ fn leading_fields(line: &str, style: Style, count: usize) -> String {
     style.fields(line).iter().take(count).map(|field| field.text).join(",")
 }
 
-fn entry<'a>(name: &str, value: &'a str) -> Entry<'a> {
-    Entry { name: name.into(), prefix: "", value }
+fn entry<'a>(name: &str, value: &'a str) -> JsonEntry<'a> {
+    JsonEntry { name: name.into(), prefix: "", value }
 }

@@ -25,7 +25,7 @@ type Wording = Vec<(&'static str, Vec<Chip>)>;
 /// The class of the label, and its wordings from the longest.
 fn relation(scene: &Scene<'_>) -> Option<(&'static str, Vec<Wording>)> {
     // One node cannot know this, and under fast traffic it would flicker.
-    if scene.eyes.is_some() || scene.is_fast || scene.is_asking {
+    if scene.viewed_node.is_some() || scene.is_fast || scene.is_asking {
         return None;
     }
     let chips = |puts: &[RequestId]| {

@@ -237,11 +237,11 @@ fn has_too_few_tokens(ring: &Ring) -> bool {
 /// The notes by importance, each with its ID and its font.
 fn notes(scene: &Scene<'_>) -> Vec<(&'static str, Font, String)> {
     let mut notes = Vec::new();
-    if let Some(eyes) = scene.eyes {
+    if let Some(viewed_node) = scene.viewed_node {
         notes.push((
             "eyes.note",
             Font::Bold("eyes-note"),
-            format!("{}'s local view", scene.view.name(eyes)),
+            format!("{}'s local view", scene.view.name(viewed_node)),
         ));
         notes.push(match scene.differences.len() {
             0 => ("eyes.count", Font::Bold("eyes-note"), "up to date".into()),

@@ -120,15 +120,17 @@ pub(super) fn paint_suspicions(scene: &Scene<'_>, items: &mut Vec<Item>) {
 
 /// In a node's local view, marks that node and those about which it is wrong.
 pub(super) fn paint_local_view(scene: &Scene<'_>, tiles: &[Tile], items: &mut Vec<Item>) {
-    let Some(eyes) = scene.eyes else { return };
+    let Some(viewed_node) = scene.viewed_node else { return };
     for node in scene.view.nodes.keys() {
         let Some(tile) = tiles.iter().find(|it| it.content.pick == Pick::Node(*node)) else {
             continue;
         };
         let shape = tile.area.grown(4.0).shape(14.0);
-        if *node == eyes {
-            let title = format!("{}'s local view of the cluster", scene.view.name(eyes));
-            items.push(Item::new(format!("eyes.{eyes}"), "eyes", shape.clone()).titled(title));
+        if *node == viewed_node {
+            let title = format!("{}'s local view of the cluster", scene.view.name(viewed_node));
+            items.push(
+                Item::new(format!("eyes.{viewed_node}"), "eyes", shape.clone()).titled(title),
+            );
         }
         if scene.differences.iter().any(|it| it.node() == Some(*node)) {
             items.push(Item::new(format!("differs.{node}"), "differs", shape));

@@ -26,10 +26,14 @@ fn every_kind_of_thing_that_is_drawn_has_a_badge() {
         let (run, key) = (run(text), key(key_name));
         for millis in (0..9_000).step_by(50) {
             let view = run.view_at(Moment::at(Time(millis * 1_000)));
-            for eyes in [None, Some(NodeId(2))] {
+            for viewed_node in [None, Some(NodeId(2))] {
                 let pick = Pick::Node(NodeId(1));
-                let drawing =
-                    Drawing { eyes, focus: Some(&key), pick: Some(&pick), ..Drawing::of(&view) };
+                let drawing = Drawing {
+                    viewed_node,
+                    focus: Some(&key),
+                    pick: Some(&pick),
+                    ..Drawing::of(&view)
+                };
                 for item in drawing.items() {
                     let badge = dynamo_scene::badges::badge_of(&item.class);
                     assert!(badge.is_some(), "{} at {millis} ms: {}", item.id, item.class);
@@ -79,8 +83,8 @@ fn what_is_not_usual_moves_or_may_be_lost_is_seen() {
 fn through_the_eyes_of_a_node_the_others_hold_nothing_that_it_could_see() {
     let (run, key) = (run(HINT), key("cart"));
     let view = run.view_at(Moment::at(Time(3_000_000)));
-    let chips = |eyes| {
-        let items = Drawing { eyes, focus: Some(&key), ..Drawing::of(&view) }.items();
+    let chips = |viewed_node| {
+        let items = Drawing { viewed_node, focus: Some(&key), ..Drawing::of(&view) }.items();
         let chips = items
             .into_iter()
             .filter(|item| item.id.starts_with("node.") && item.class.starts_with("chip "));

@@ -13,7 +13,7 @@ mod entry;
 use std::rc::Rc;
 
 use dynamo_sim::Moment;
-pub use entry::{Entry, Place};
+pub use entry::{HistoryEntry, Place};
 
 use super::options::Screen;
 use crate::session::layers::explanation::Explanation;
@@ -22,11 +22,11 @@ use crate::session::{Action, Layer, Layers, Session};
 /// The history of a tab.
 pub trait Browser {
     /// The current entry, if the page has written it.
-    fn entry(&self) -> Option<Entry>;
+    fn entry(&self) -> Option<HistoryEntry>;
     /// Adds an entry after the current one.
-    fn push(&mut self, entry: &Entry);
+    fn push(&mut self, entry: &HistoryEntry);
     /// Replaces the current entry.
-    fn replace(&mut self, entry: &Entry);
+    fn replace(&mut self, entry: &HistoryEntry);
     /// Begins to go back. The browser reports its arrival later.
     fn go_back(&mut self, entries: usize);
 }
@@ -34,9 +34,9 @@ pub trait Browser {
 /// Keeps the entries of the current place in step with its layers.
 #[derive(Debug)]
 pub struct Entries {
-    wanted: Entry,
+    wanted: HistoryEntry,
     /// What was wanted at the last complete write.
-    written: Option<Entry>,
+    written: Option<HistoryEntry>,
     /// All layers that were open at the last look, also those without an entry.
     open: Vec<Layer>,
     /// Whether a load, a link, Back or Forward has caused the next change of the page. What that
@@ -48,7 +48,7 @@ pub struct Entries {
 
 impl Entries {
     /// Begins at the entry that a load, a link, Back or Forward has led to.
-    pub fn at(entry: Entry) -> Entries {
+    pub fn at(entry: HistoryEntry) -> Entries {
         Entries {
             wanted: entry,
             written: None,
@@ -65,7 +65,7 @@ impl Entries {
 
     /// Notes that the user has gone to another place. What is open there gets new entries.
     pub fn move_to(&mut self, place: Place) {
-        self.wanted = Entry::of(place);
+        self.wanted = HistoryEntry::of(place);
         self.open.clear();
     }
 
@@ -110,7 +110,7 @@ impl Entries {
         if self.is_waiting() {
             return;
         }
-        let current = browser.entry().unwrap_or(Entry::of(self.place()));
+        let current = browser.entry().unwrap_or(HistoryEntry::of(self.place()));
         if current.place.is_same(self.place()) {
             self.write_layers(browser, &current);
         } else {
@@ -119,7 +119,7 @@ impl Entries {
     }
 
     /// Writes the wanted layers while the browser is at an entry of the same place.
-    fn write_layers(&mut self, browser: &mut dyn Browser, current: &Entry) {
+    fn write_layers(&mut self, browser: &mut dyn Browser, current: &HistoryEntry) {
         if current.depth() > self.wanted.depth() {
             return self.go_back_to(browser, current, self.wanted.depth());
         }
@@ -133,7 +133,7 @@ impl Entries {
     }
 
     /// Writes the wanted place while the browser is still at an entry of the previous one.
-    fn write_new_place(&mut self, browser: &mut dyn Browser, current: &Entry) {
+    fn write_new_place(&mut self, browser: &mut dyn Browser, current: &HistoryEntry) {
         // Menu and a dialog are only the way to another place, which takes over their lowest entry.
         let beneath_menus = current.depth_beneath_menus();
         let first = self.wanted.up_to(0);
@@ -146,7 +146,7 @@ impl Entries {
     }
 
     /// Begins to go back to a smaller depth. The write is repeated after the arrival.
-    fn go_back_to(&mut self, browser: &mut dyn Browser, current: &Entry, depth: usize) {
+    fn go_back_to(&mut self, browser: &mut dyn Browser, current: &HistoryEntry, depth: usize) {
         self.awaited = Some((current.place, depth));
         browser.go_back(current.depth() - depth);
     }
@@ -175,7 +175,7 @@ impl Entries {
     }
 
     /// Notes that the browser has come to an entry. True if the page has asked for that itself.
-    pub fn end_waiting(&mut self, entry: Option<&Entry>) -> bool {
+    pub fn end_waiting(&mut self, entry: Option<&HistoryEntry>) -> bool {
         let Some((place, depth)) = self.awaited.take() else { return false };
         entry.is_some_and(|entry| entry.is_at(place, depth))
     }
@@ -183,14 +183,14 @@ impl Entries {
     /// Ends a wait that the browser has ignored. The entries beneath are out of reach, so the current
     /// one becomes the first of a new place.
     pub fn give_up_waiting(&mut self, place: Place, browser: &mut dyn Browser) {
-        let entry = Entry::of(place);
+        let entry = HistoryEntry::of(place);
         browser.replace(&entry);
         *self = Entries::at(entry);
     }
 
     /// Follows Back or Forward to another entry of the current place. Back only closes layers, so it
     /// keeps whatever the user has done since that entry was written.
-    pub fn travel(&mut self, session: &Session, entry: &Entry) -> Session {
+    pub fn travel(&mut self, session: &Session, entry: &HistoryEntry) -> Session {
         self.is_led_by_browser = true;
         let layers = &mut self.wanted.layers;
         if entry.depth() <= layers.len() {
@@ -209,7 +209,7 @@ impl Entries {
     }
 
     /// Whether an entry is of the current place, and has no more layers than the current entry.
-    pub(super) fn is_beneath(&self, entry: &Entry) -> bool {
+    pub(super) fn is_beneath(&self, entry: &HistoryEntry) -> bool {
         entry.place.is_same(self.place()) && entry.depth() <= self.wanted.depth()
     }
 
@@ -220,7 +220,7 @@ impl Entries {
 }
 
 /// The state after Back or Forward has returned from another place to this entry.
-pub fn returned_to(session: &Session, entry: &Entry) -> Session {
+pub fn returned_to(session: &Session, entry: &HistoryEntry) -> Session {
     // An explanation or a replay that a link has opened has no entry of its own.
     let mut kinds = [&entry.layers[..], &[Layer::Why, Layer::Replay]].concat();
     kinds.sort_unstable();

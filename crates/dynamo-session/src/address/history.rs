@@ -7,7 +7,7 @@ use std::rc::Rc;
 
 use visits::{OWN_RUN, Visits, run_of, section_of};
 
-use super::entries::{Browser, Entries, Entry, Place, returned_to};
+use super::entries::{Browser, Entries, HistoryEntry, Place, returned_to};
 use super::location::Location;
 use crate::document::route::Route;
 use crate::session::{Action, Navigate, Select, Session};
@@ -117,7 +117,7 @@ impl<W: Window> History<W> {
     /// An iframe only changes its address.
     fn follow_in_frame(&mut self, session: &Session, must_write: bool) {
         if must_write && (self.has_hash || !self.window.location().is_embedded()) {
-            let entry = Entry::of(self.new_place(session));
+            let entry = HistoryEntry::of(self.new_place(session));
             self.window.replace(&entry);
         }
     }
@@ -133,7 +133,7 @@ impl<W: Window> History<W> {
 
     /// Whether the browser has gone back within the current place, which only closes layers.
     pub(crate) fn has_closed_layers(&self) -> bool {
-        let is_beneath = |entry: Entry| self.entries.is_beneath(&entry);
+        let is_beneath = |entry: HistoryEntry| self.entries.is_beneath(&entry);
         self.window.has_own_history() && self.window.entry().is_some_and(is_beneath)
     }
 
@@ -159,7 +159,7 @@ impl<W: Window> History<W> {
     }
 
     /// The run and the section of another place. A link that was just followed has no entry yet.
-    fn opened_by(&self, session: &Session, entry: Option<&Entry>) -> Session {
+    fn opened_by(&self, session: &Session, entry: Option<&HistoryEntry>) -> Session {
         let location = self.window.location();
         let asked = location.asked();
         let is_free =
@@ -181,8 +181,8 @@ impl<W: Window> History<W> {
 
 /// A stored entry keeps its ID and its layers, and takes the load and the run of `place`. Without
 /// one, this is the first entry of `place`.
-fn refreshed(stored: Option<Entry>, place: Place) -> Entry {
-    let Some(mut entry) = stored else { return Entry::of(place) };
+fn refreshed(stored: Option<HistoryEntry>, place: Place) -> HistoryEntry {
+    let Some(mut entry) = stored else { return HistoryEntry::of(place) };
     entry.place.load = place.load;
     entry.place.run = place.run;
     entry

@@ -68,8 +68,13 @@ impl Location {
 
     /// Shows the Merkle trees, unless the address names a look, or a text guides through the run.
     fn with_merkle_view(&self, session: Session) -> Session {
-        let names_look = ["mode", "view"].iter().any(|name| part(self.hash(), name).is_some());
+        let names_arrangement =
+            ["mode", "view"].iter().any(|name| part(self.hash(), name).is_some());
         let is_guided = session.document.study().is_some() || session.chapter().is_some();
-        if names_look || is_guided { session } else { session.reduce(Select::View(Tab::Merkle)) }
+        if names_arrangement || is_guided {
+            session
+        } else {
+            session.reduce(Select::View(Tab::Merkle))
+        }
     }
 }

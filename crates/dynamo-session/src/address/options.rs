@@ -42,7 +42,7 @@ pub fn is_no_view(name: &str) -> bool {
 pub fn mode(name: &str) -> Action {
     match Topic::named(name) {
         Some(Topic::Merkle) => Select::View(Tab::Merkle).into(),
-        Some(topic) => Select::Mode(topic.look().mode).into(),
+        Some(topic) => Select::Mode(topic.arrangement().mode).into(),
         None => Action::Fail(unknown("mode", name, &Topic::ALL.map(Topic::name))),
     }
 }
@@ -54,8 +54,8 @@ pub fn end(session: &Session) -> Option<Action> {
 }
 
 fn comparison(name: &str) -> Action {
-    if let Some(premise) = WhatIf::named(name) {
-        return Branching::Vary(premise).into();
+    if let Some(what_if) = WhatIf::named(name) {
+        return Branching::Vary(what_if).into();
     }
     let words = WORDS.map(|(word, ..)| word).join(", ");
     Action::Fail(unknown("comparison", name, &[&words, "or R and W as in r1-w3"]))
@@ -161,7 +161,7 @@ impl Screen {
     }
 
     /// Shows all but the layers.
-    fn show_look(&self, session: Session) -> Session {
+    fn show_arrangement(&self, session: Session) -> Session {
         let actions = [
             self.chapter.map(|chapter| Touring::Guide(chapter).into()),
             self.comparison.as_deref().map(comparison),
@@ -174,7 +174,7 @@ impl Screen {
     }
 
     /// Shows all but the layers after a reload. It also removes what the run has opened with.
-    pub fn restore_look(&self, mut session: Session) -> Session {
+    pub fn restore_arrangement(&self, mut session: Session) -> Session {
         if self.comparison.is_none() && session.document.variant().is_some() {
             session = session.reduce(Branching::Part);
         }
@@ -187,7 +187,7 @@ impl Screen {
         {
             session = session.reduce(Select::Pick(None)).reduce(Select::Mark(Some(pick)));
         }
-        self.show_look(session)
+        self.show_arrangement(session)
     }
 
     /// Opens the layers, as soon as the run is loaded far enough.
@@ -229,13 +229,13 @@ impl Text {
 pub fn with_options(session: Session, hash: &str) -> Session {
     // The text around an embed whose address names no period quotes the whole run's figures.
     let session = session.reduce(Select::WholeRunByDefault);
-    Screen::of_address(hash).show_look(session)
+    Screen::of_address(hash).show_arrangement(session)
 }
 
 /// Applies them on the full page, to the session that the hash has opened.
 pub fn with_options_and_layers(session: Session, hash: &str) -> Session {
     let screen = Screen::of_address(hash);
-    let session = screen.show_look(session);
+    let session = screen.show_arrangement(session);
     if screen.layers == Layers::default() {
         return session;
     }

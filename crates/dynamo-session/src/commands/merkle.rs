@@ -4,9 +4,9 @@ use dynamo_analysis::condition::Copies;
 use dynamo_analysis::network::reaches;
 use dynamo_analysis::overview::Spoke;
 use dynamo_core::collections::Map;
-use dynamo_core::knob::Knob;
 use dynamo_core::merkle::FAN_OUT;
 use dynamo_core::message::MessageKind;
+use dynamo_core::node_setting::NodeSetting;
 use dynamo_core::ring::Partition;
 use dynamo_core::{ClientId, Config, Key, NodeId, RequestId, Strategy, Strictness, Value};
 use dynamo_sim::reach::{are_connected, is_running};
@@ -201,7 +201,7 @@ impl<'a> Experiment<'a> {
     pub(crate) fn periodic_switch(&self) -> Vec<Command> {
         let is_on = self.view.settings.config.exchange_every.is_some();
         let period = if is_on { None } else { Config::default().exchange_every };
-        vec![Command::Set(Setting::Knob(Knob::ExchangeEvery(period)))]
+        vec![Command::Set(Setting::NodeSetting(NodeSetting::ExchangeEvery(period)))]
     }
 
     pub(crate) fn wipe(&self) -> Result<Vec<Command>, String> {

@@ -1,4 +1,4 @@
-//! The premise of "What if?": settings that hold from the start of a replay, or faults that it
+//! What a replay changes: settings that hold from the start of a replay, or faults that it
 //! does without. Every comparison of a run with itself is made from one, with or without traffic.
 
 pub mod choices;
@@ -41,7 +41,7 @@ pub struct Offer {
     /// The label of the button.
     pub question: String,
     /// What the button replays with.
-    pub premise: WhatIf,
+    pub what_if: WhatIf,
 }
 
 impl WhatIf {
@@ -81,7 +81,7 @@ impl WhatIf {
         WhatIf::setting("versions", if is_on { "lww" } else { "dotted" })
     }
 
-    /// The same premise without the request that has raised it. `None` if it leaves out a fault or
+    /// These changes without the request that has raised them. `None` if it leaves out a fault or
     /// changes only that request.
     pub(crate) fn only_settings(&self) -> Option<WhatIf> {
         (self.faults.is_empty() && !self.is_option).then(|| WhatIf::new(self.fields.clone()))
@@ -127,7 +127,7 @@ impl WhatIf {
         Some(command)
     }
 
-    /// Lowers the R or W of a command to the N that this premise has given to a setup.
+    /// Lowers the R or W of a command to the N that these changes have given to a setup.
     fn limit_quorum(&self, command: &mut Command, setup: &Setup) {
         if let Command::Set(Setting::R(needed) | Setting::W(needed))
         | Command::Operation(OperationCommand { needed: Some(needed), .. }) = command
@@ -299,7 +299,7 @@ impl Offer {
                 (format!("From now on: {all}."), "What if it had been so all along?".into())
             }
         };
-        Some(Offer { statement, question, premise: WhatIf::new(fields) })
+        Some(Offer { statement, question, what_if: WhatIf::new(fields) })
     }
 }
 

@@ -1,7 +1,7 @@
 //! The practice problems that belong to built-in lessons: their sets, where a student continues,
 //! and the lesson to reread after mistakes.
 
-use dynamo_lessons::Entry;
+use dynamo_lessons::SyllabusEntry;
 use dynamo_lessons::practice::{PracticeSet, ProblemKind};
 
 use super::progress::lessons;
@@ -71,7 +71,7 @@ impl UnfinishedSet {
 }
 
 /// The lesson on the kind with the most mistakes, or on the earlier one of two such kinds.
-pub fn lesson_to_review(practice: &Practice, results: &Results) -> Option<Entry> {
+pub fn lesson_to_review(practice: &Practice, results: &Results) -> Option<SyllabusEntry> {
     let mut missed = Vec::new();
     for (task, (kind, _)) in (1..).zip(&practice.problems) {
         if results.wrong.contains(&task) {

@@ -14,7 +14,7 @@ use dynamo_explain::steps::notes::Note;
 use dynamo_sim::script::Trigger;
 use dynamo_sim::{Moment, Script};
 
-use crate::selection::look::Look;
+use crate::selection::arrangement::Arrangement;
 use crate::trace::shared::SharedRun;
 use crate::trace::stops;
 use graded::GradedQuestion;
@@ -35,7 +35,7 @@ pub struct Item {
     /// The author's caption, or nothing for the automatic one.
     pub caption: String,
     /// Its mode and view.
-    pub look: Look,
+    pub arrangement: Arrangement,
     /// What students do with it.
     pub question: StepQuestion,
     /// The moment of its first command. An automatic step has none.
@@ -46,19 +46,19 @@ pub struct Item {
 
 impl Outline {
     /// The outline of a run whose steps look like `base`, unless they say otherwise.
-    pub fn of(shared: &SharedRun, base: Look) -> Outline {
-        let (run, steps, mut look) = (shared.get(), shared.index().steps.all(), base);
+    pub fn of(shared: &SharedRun, base: Arrangement) -> Outline {
+        let (run, steps, mut arrangement) = (shared.get(), shared.index().steps.all(), base);
         let items = steps.iter().map(|step| {
             let note = Note::of(&run, steps, step);
-            let plain = if step.commands.is_empty() { look } else { base };
-            look = Look::noted(&note, base).unwrap_or(plain);
+            let plain = if step.commands.is_empty() { arrangement } else { base };
+            arrangement = Arrangement::noted(&note, base).unwrap_or(plain);
             let start =
                 lines(run.trace(), step).find_map(|it| match run.script().lines[it].trigger {
                     Trigger::At(moment) => Some(moment),
                     Trigger::When(_) => None,
                 });
             let (question, stop) = (StepQuestion::read(&note.question), stops::step(shared, step));
-            Item { caption: note.text, look, question, start, stop }
+            Item { caption: note.text, arrangement, question, start, stop }
         });
         Outline { items: items.collect(), graded: graded::read(run.script()) }
     }
@@ -71,8 +71,8 @@ impl Outline {
             if new != old {
                 let mut note = Note::of(&run, steps, step);
                 (note.text, note.question) = (one_line(&new.caption), new.question.parts());
-                if new.look != old.look {
-                    new.look.note(&mut note);
+                if new.arrangement != old.arrangement {
+                    new.arrangement.note(&mut note);
                 }
                 note.write(&mut script, &run, steps, step);
             }

@@ -10,7 +10,7 @@ use dynamo_sim::trace::{Access, Ended};
 use dynamo_sim::{Command, View, hold};
 
 use super::outline::{Outline, StepRole};
-use crate::selection::look::Look;
+use crate::selection::arrangement::Arrangement;
 use crate::trace::shared::SharedRun;
 use crate::trace::stops;
 
@@ -53,7 +53,8 @@ impl Predicted {
         bare.annotate(&run.get().script().without_comments());
         // The hashes are stored, and a run with a question reopens with letters.
         bare.set_labels(&Default::default());
-        for (index, item) in Outline::of(run, Look::default()).items.into_iter().enumerate() {
+        for (index, item) in Outline::of(run, Arrangement::default()).items.into_iter().enumerate()
+        {
             let (step, prompt) = (&run.index().steps.all()[index], item.question.prompt);
             if item.question.role == StepRole::Predict && !prompt.is_empty() {
                 let view = bare.get().view_at(stops::step(run, step));

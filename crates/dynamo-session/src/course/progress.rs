@@ -1,6 +1,6 @@
 //! How far a student has come in the tour and the lessons, and what comes next.
 
-use dynamo_lessons::{Entry, syllabus};
+use dynamo_lessons::{SyllabusEntry, syllabus};
 
 use crate::tour::chapter::Chapter;
 
@@ -29,7 +29,7 @@ pub enum Next {
     /// A chapter of the tour.
     Chapter(Chapter),
     /// A lesson at a step, from 0.
-    Lesson(Entry, usize),
+    Lesson(SyllabusEntry, usize),
 }
 
 fn get<'a>(text: &'a str, name: &str) -> Option<&'a str> {
@@ -43,7 +43,7 @@ fn set(text: &mut String, name: &str, value: Option<&str>) {
 }
 
 /// The built-in lessons, in order.
-pub fn lessons() -> Vec<Entry> {
+pub fn lessons() -> Vec<SyllabusEntry> {
     syllabus().into_iter().flat_map(|topic| topic.lessons).collect()
 }
 

@@ -13,7 +13,7 @@ use std::cmp::Reverse;
 use std::iter::once;
 
 use entries::Passage;
-pub use entries::{Entry, Place};
+pub use entries::{Place, SearchEntry};
 use itertools::Itertools;
 pub use query::Correction;
 use query::{Pattern, Query, TypedWord};
@@ -31,7 +31,7 @@ pub fn has_words(typed: &str) -> bool {
 
 /// All that can be found.
 pub struct Index {
-    entries: Vec<Entry>,
+    entries: Vec<SearchEntry>,
     vocabulary: Vocabulary,
 }
 
@@ -94,7 +94,7 @@ struct Rank {
 
 impl Index {
     /// The built-in entries, and the sections of the article if it is there.
-    pub fn new(article: &[Entry]) -> Index {
+    pub fn new(article: &[SearchEntry]) -> Index {
         // Among hits of equal rank, this order decides.
         let mut entries = entries::glossary();
         entries.extend_from_slice(article);
@@ -141,7 +141,7 @@ fn weight_found<'a>(query: &Query, passages: impl Iterator<Item = &'a Passage> +
 }
 
 /// `None` if the entry has none of the typed words.
-fn rank(query: &Query, entry: &Entry) -> Option<Rank> {
+fn rank(query: &Query, entry: &SearchEntry) -> Option<Rank> {
     let entry_weight = weight_found(query, entry.all_passages());
     if entry_weight == 0 {
         return None;
@@ -180,7 +180,7 @@ fn is_title(query: &Query, title: &Passage) -> bool {
 }
 
 /// The passage that fits best. For a lesson, that may be its aim.
-fn best_passage<'a>(query: &Query, entry: &'a Entry) -> Option<&'a Passage> {
+fn best_passage<'a>(query: &Query, entry: &'a SearchEntry) -> Option<&'a Passage> {
     let weight_of = |passage: &Passage| weight_found(query, once(passage));
     // Of equal passages, `max_by_key` would take the last.
     let best = entry.passages.iter().min_by_key(|passage| Reverse(weight_of(passage)));
@@ -193,12 +193,12 @@ fn best_passage<'a>(query: &Query, entry: &'a Entry) -> Option<&'a Passage> {
 }
 
 /// Whether a conclusion fits better than all that a hit could show.
-fn is_in_conclusion(query: &Query, entry: &Entry) -> bool {
+fn is_in_conclusion(query: &Query, entry: &SearchEntry) -> bool {
     let shown_weight = weight_found(query, entry.headings.iter().chain(best_passage(query, entry)));
     entry.conclusions.iter().any(|text| weight_found(query, once(text)) > shown_weight)
 }
 
-fn hit(query: &Query, entry: &Entry) -> Hit {
+fn hit(query: &Query, entry: &SearchEntry) -> Hit {
     let is_in_conclusion = is_in_conclusion(query, entry);
     let quoted =
         if is_in_conclusion { entry.question.as_ref() } else { best_passage(query, entry) };

@@ -3,7 +3,7 @@
 //! A new topic is a heading in `dynamo-lessons/lessons/README.md` and a row at the same position
 //! here, with its picture and its sections of the article.
 
-use dynamo_lessons::{Entry, syllabus};
+use dynamo_lessons::{SyllabusEntry, syllabus};
 
 use crate::tour::examples;
 use crate::tour::examples::Example;
@@ -38,7 +38,7 @@ pub struct Topic {
     /// What the article says on it.
     pub sections: &'static [Section],
     /// Its lessons.
-    pub lessons: Vec<Entry>,
+    pub lessons: Vec<SyllabusEntry>,
     /// The number of the first of them in the course, from 1.
     pub first_number: usize,
     /// Its examples, except those that repeat a lesson or another example.

@@ -5,7 +5,7 @@ use dynamo_sim::Script;
 use dynamo_sim::history::{BranchTree, Saved};
 
 use crate::course::study::Study;
-use crate::selection::look::Look;
+use crate::selection::arrangement::Arrangement;
 use crate::tour::chapter::Chapter;
 use crate::tour::examples;
 use crate::tour::examples::{Example, Staging, has_own_title};
@@ -57,11 +57,13 @@ impl Activity {
             (Activity::Sandbox(study), _) => study.lesson.script.to_string(),
             _ => String::new(),
         };
-        let is_look = |(_, note): (_, Note)| note.text.is_empty() && note.question.is_empty();
+        let is_arrangement =
+            |(_, note): (_, Note)| note.text.is_empty() && note.question.is_empty();
         let trunk = tree.trunk();
         let lines = tree.branches().iter().flat_map(|it| &it.lines).chain(&trunk.lines);
-        let notes =
-            lines.flat_map(|it| &it.comments).filter(|it| !Note::parse(it).is_some_and(is_look));
+        let notes = lines
+            .flat_map(|it| &it.comments)
+            .filter(|it| !Note::parse(it).is_some_and(is_arrangement));
         notes
             .chain(&trunk.about)
             .chain(&trunk.closing)
@@ -87,9 +89,11 @@ impl Activity {
     }
 
     /// The look of the steps that remember none.
-    pub fn base_look(&self) -> Look {
+    pub fn base_arrangement(&self) -> Arrangement {
         let chapter = self.chapter().map(|it| it.row().mode);
-        Look::of(self.staging().map(|it| it.look.mode).or(chapter).unwrap_or_default())
+        Arrangement::of(
+            self.staging().map(|it| it.arrangement.mode).or(chapter).unwrap_or_default(),
+        )
     }
 }
 

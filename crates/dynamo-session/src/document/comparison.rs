@@ -27,9 +27,9 @@ pub struct Comparison {
 impl Comparison {
     /// Gives a variant the command that has been added to the branch at `place`.
     pub(super) fn follow(&mut self, place: Place, at: Moment, command: &Command) {
-        let Some(premise) = &self.variant else { return };
+        let Some(what_if) = &self.variant else { return };
         self.place = place;
-        let adapted = premise.adapt(command, &self.run.get().script().setup);
+        let adapted = what_if.adapt(command, &self.run.get().script().setup);
         if let Some(command) = adapted {
             self.run = self.run.with_command(at, command);
         }
@@ -44,15 +44,15 @@ impl Document {
     }
 
     /// Simulates the shown branch under other settings. Its commands keep their times.
-    pub(super) fn varied(&self, premise: &WhatIf) -> Result<Comparison, Refusal> {
-        let premise =
-            premise.only_settings().ok_or("Under traffic, a replay can only change settings.")?;
-        let mut script = premise.apply(&self.tree.script(self.place))?;
+    pub(super) fn varied(&self, what_if: &WhatIf) -> Result<Comparison, Refusal> {
+        let what_if =
+            what_if.only_settings().ok_or("Under traffic, a replay can only change settings.")?;
+        let mut script = what_if.apply(&self.tree.script(self.place))?;
         // The checks that the user's run passes may fail here.
         script.expect.clear();
         let work = work_at_once(&self.activity);
         let run = self.second_run().revised(script, self.run.known_until(), work);
-        Ok(Comparison { place: self.place, run, is_first: false, variant: Some(premise) })
+        Ok(Comparison { place: self.place, run, is_first: false, variant: Some(what_if) })
     }
 
     /// The run from which a new second run most likely resumes.
@@ -67,11 +67,11 @@ impl Document {
 }
 
 /// Says that a replay lacks a node or a zone which a command names, or refuses a setting. It then
-/// differs from the user's own run in more than its premise, so the two cannot be compared.
+/// differs from the user's own run in more than the `WhatIf`, so the two cannot be compared.
 pub(super) fn why_replay_cannot_follow(
     replay: &SharedRun,
     own: &SharedRun,
-    premise: &WhatIf,
+    what_if: &WhatIf,
 ) -> Option<String> {
     let omitted_in_own = omitted_commands(own);
     let omitted = omitted_commands(replay).into_iter().find(|omitted| {
@@ -81,7 +81,7 @@ pub(super) fn why_replay_cannot_follow(
     })?;
     Some(format!(
         "The run with {} cannot follow “{}”: {}.",
-        premise.name(),
+        what_if.name(),
         text(&omitted.command),
         omitted.why
     ))

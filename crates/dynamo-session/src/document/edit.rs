@@ -13,7 +13,7 @@ use super::comparison::Comparison;
 use super::{Contents, Document, branching, work_at_once};
 use crate::commands::what_if::WhatIf;
 use crate::document::activity::Activity;
-use crate::selection::look::Look;
+use crate::selection::arrangement::Arrangement;
 use crate::trace::preparation;
 use crate::trace::problems::{refusals, refused};
 use crate::trace::refusal::Refusal;
@@ -126,8 +126,8 @@ impl Document {
                 next.forget_dropped_runs();
             }
             Edit::Compare(place) => next.compare(place),
-            Edit::Vary(premise) => {
-                next.0.comparison = Some(self.varied(&premise)?);
+            Edit::Vary(what_if) => {
+                next.0.comparison = Some(self.varied(&what_if)?);
                 if let Some(why) = next.why_variant_cannot_follow() {
                     return Err(why.into());
                 }
@@ -167,12 +167,14 @@ impl Document {
     }
 
     /// The change that notes a mode and a view on the step that has just begun, if it needs one.
-    pub(crate) fn noting(&self, look: Look, now: Moment) -> Option<Edit> {
-        if self.is_lesson() || (look.mode, look.view) == (self.activity.base_look().mode, None) {
+    pub(crate) fn noting(&self, arrangement: Arrangement, now: Moment) -> Option<Edit> {
+        if self.is_lesson()
+            || (arrangement.mode, arrangement.view) == (self.activity.base_arrangement().mode, None)
+        {
             return None;
         }
         let mut note = Note::default();
-        look.note(&mut note);
+        arrangement.note(&mut note);
         let has_begun = |line: &Line| matches!(line.trigger, Trigger::At(at) if at <= now);
         let line = self.run.get().script().lines.iter().rposition(has_begun)?;
         Some(Edit::Comment(line, note.comments(None)))
@@ -258,7 +260,7 @@ impl Document {
         self.0.tree = Rc::new(new);
         self.0.place = shown;
         self.0.comparison = self.comparison.as_ref().and_then(|other| match &other.variant {
-            Some(premise) => self.varied(premise).ok(),
+            Some(what_if) => self.varied(what_if).ok(),
             None => has_same_places.then(|| self.other_branch(other.place, other.is_first)),
         });
     }
@@ -267,8 +269,8 @@ impl Document {
         let work = work_at_once(&self.activity);
         self.0.run = self.run.revised(self.tree.script(shown), Time::ZERO, work);
         self.0.place = shown;
-        if let Some(premise) = self.variant() {
-            self.0.comparison = self.varied(premise).ok();
+        if let Some(what_if) = self.variant() {
+            self.0.comparison = self.varied(what_if).ok();
         }
     }
 

@@ -28,7 +28,7 @@ pub(crate) fn extensible(script: Script) -> Saved {
 pub(crate) fn default_mode(script: &Script, has_key: bool) -> Mode {
     examples::of(script)
         .and_then(|it| it.staging)
-        .map_or(plain_mode(script, has_key), |it| it.look.mode)
+        .map_or(plain_mode(script, has_key), |it| it.arrangement.mode)
 }
 
 impl Document {

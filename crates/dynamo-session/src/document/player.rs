@@ -71,7 +71,7 @@ impl Position {
 
 /// How the user watches any run.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(crate) struct Habits {
+pub(crate) struct Preferences {
     pub speed: Speed,
     /// The captions and motions that they have watched.
     seen: Rc<Vec<Topic>>,

@@ -38,7 +38,7 @@ pub struct Replayed {
     /// Whether that lacks a text of the user's, which belonged to a line that is left out.
     pub(crate) loses_text: bool,
     /// What has been changed.
-    pub premise: WhatIf,
+    pub what_if: WhatIf,
     /// The two runs.
     pub runs: [SharedRun; 2],
     /// What they are called.
@@ -71,13 +71,13 @@ impl PartialEq for Replayed {
 }
 
 impl Document {
-    /// The shown run as a premise changes it.
-    pub(crate) fn replayed(&self, premise: &WhatIf) -> Result<Replayed, Refusal> {
+    /// The shown run as a `WhatIf` changes it.
+    pub(crate) fn replayed(&self, what_if: &WhatIf) -> Result<Replayed, Refusal> {
         let mut alone = self.clone();
         alone.apply(Edit::Part)?;
         let result = alone.rearranged(&|next| {
-            let mut script = premise.apply(next.tree.trunk())?;
-            if !premise.faults().is_empty() {
+            let mut script = what_if.apply(next.tree.trunk())?;
+            if !what_if.faults().is_empty() {
                 let end = Moment::end_of(self.run.known_until());
                 let run = self.run.get();
                 reach::pin_entries(&mut script, run.trace(), &run.view_at(end));
@@ -86,7 +86,7 @@ impl Document {
             next.keep_turns(&self.run)
         })?;
         let script = self.tree.script(self.place);
-        let is_left_out = premise.left_out(&script);
+        let is_left_out = what_if.left_out(&script);
         let mut lines = script.lines.iter().zip(&is_left_out);
         let loses_text =
             self.has_own_text() && lines.any(|(line, is_out)| *is_out && !line.comments.is_empty());
@@ -101,8 +101,8 @@ impl Document {
         }
         // The runs of an interrupted attempt are incomplete, and must not be compared.
         check_uninterrupted()?;
-        let titles = premise.titles(&script);
-        Ok(Replayed { result, loses_text, premise: premise.clone(), runs, titles, turns })
+        let titles = what_if.titles(&script);
+        Ok(Replayed { result, loses_text, what_if: what_if.clone(), runs, titles, turns })
     }
 }
 
@@ -177,16 +177,16 @@ impl Replayed {
         [own, replay]
     }
 
-    /// The index of the turn with the request that the premise is about.
+    /// The index of the turn with the request that has raised the `WhatIf`.
     pub(crate) fn asked_turn(&self) -> Option<usize> {
-        let request = self.premise.request?;
+        let request = self.what_if.request?;
         self.turns.iter().position(|turn| turn.requests.contains(&request))
     }
 
     /// The request that a turn is about. One without any stands for the request before it.
     pub(crate) fn request_at(&self, index: usize) -> Option<RequestId> {
         if self.asked_turn() == Some(index) {
-            return self.premise.request;
+            return self.what_if.request;
         }
         let (earlier, later) = self.turns.split_at(index + 1);
         earlier.iter().rev().chain(later).find_map(|turn| turn.requests.last().copied())

@@ -70,7 +70,7 @@ impl Shelved {
         });
         document.0.comparison = comparison.and_then(|(other, is_first, variant)| match variant {
             None => Some(document.other_branch(other, is_first)),
-            Some(premise) => document.varied(&premise).ok(),
+            Some(what_if) => document.varied(&what_if).ok(),
         });
         document.label_versions();
         document

@@ -34,9 +34,9 @@ impl Document {
         if !has_exercise(self) {
             return Ok(());
         }
-        let look = self.activity.base_look();
-        let earlier = Outline::of(&old.run, look);
-        let current = Outline::of(&self.run, look);
+        let arrangement = self.activity.base_arrangement();
+        let earlier = Outline::of(&old.run, arrangement);
+        let current = Outline::of(&self.run, arrangement);
         let mut kept = current.clone();
         for exercise in exercises(&current) {
             let key = exercise_key(self, &current, exercise);

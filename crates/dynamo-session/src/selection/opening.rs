@@ -14,12 +14,12 @@ const FIRST_KEY: &str = "basket";
 impl Selection {
     /// What a bookmark asks for. The script decides the rest, including the mode unless it is given.
     pub fn opening(script: &Script, bookmark: Bookmark, mode: Option<Mode>) -> Self {
-        let Bookmark { key, pick, eyes, .. } = bookmark;
+        let Bookmark { key, pick, viewed_node, .. } = bookmark;
         let mode = mode.unwrap_or(plain_mode(script, key.is_some()));
         let unused = if has_workload(script) { FIRST_WORKLOAD_KEY } else { FIRST_KEY };
         let focus = key.or_else(|| first_key(script)).or_else(|| Key::new(unused).ok());
         let pick = pick.and_then(|name| Pick::named(&name, focus.as_ref()));
-        Selection { mode, focus, pick, eyes, ..Selection::default() }
+        Selection { mode, focus, pick, viewed_node, ..Selection::default() }
     }
 
     /// The bookmark that opens a script with this selection.
@@ -27,7 +27,12 @@ impl Selection {
         let pick = self.pick.as_ref().and_then(|pick| pick.name(self.focus.as_ref()));
         // A run with a workload and no focused key opens in All keys.
         let is_whole = self.mode == Mode::Keys && has_workload(script);
-        Bookmark { moment, key: self.focus.clone().filter(|_| !is_whole), pick, eyes: self.eyes }
+        Bookmark {
+            moment,
+            key: self.focus.clone().filter(|_| !is_whole),
+            pick,
+            viewed_node: self.viewed_node,
+        }
     }
 
     /// Keeps the tool of the run that was open before, and its view if that suits the mode.

@@ -6,7 +6,7 @@ use dynamo_sim::{Command, Script, Setup};
 
 use crate::commands::what_if::WhatIf;
 use crate::selection::Mode;
-use crate::selection::look::Look;
+use crate::selection::arrangement::Arrangement;
 
 /// A way to version a key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -69,9 +69,9 @@ pub struct StepView {
 
 impl StepView {
     /// How the step is shown, given the reader's own choices.
-    pub fn look(&self, own: Look) -> Look {
+    pub fn arrangement(&self, own: Arrangement) -> Arrangement {
         let view = if self.has_block { self.tab } else { own.view.map(|it| it.in_mode(self.mode)) };
-        Look { mode: self.mode, view, ..own }
+        Arrangement { mode: self.mode, view, ..own }
     }
 
     /// The view beside a presented step. The ring shows the replicas too, and the text needs room.

@@ -5,7 +5,7 @@ use dynamo_explain::phrases::overview::mode_label;
 use dynamo_lessons::Tab;
 use dynamo_sim::Moment;
 
-use super::look::Look;
+use super::arrangement::Arrangement;
 use super::{Mode, Selection};
 
 /// What free play is about. The page calls it a mode.
@@ -42,9 +42,9 @@ impl Topic {
     }
 
     /// The topic that a mode and a view stand for.
-    pub fn of(look: Look) -> Topic {
-        match look.mode {
-            _ if look.view == Some(Tab::Merkle) => Topic::Merkle,
+    pub fn of(arrangement: Arrangement) -> Topic {
+        match arrangement.mode {
+            _ if arrangement.view == Some(Tab::Merkle) => Topic::Merkle,
             Mode::Key => Topic::OneKey,
             Mode::Keys => Topic::AllKeys,
             Mode::Gossip => Topic::Gossip,
@@ -52,8 +52,8 @@ impl Topic {
     }
 
     /// How links and scripts store it.
-    pub fn look(self) -> Look {
-        self.mode().map_or(Look::of(Mode::Key).with(Tab::Merkle), Look::of)
+    pub fn arrangement(self) -> Arrangement {
+        self.mode().map_or(Arrangement::of(Mode::Key).with(Tab::Merkle), Arrangement::of)
     }
 
     fn mode(self) -> Option<Mode> {
@@ -69,7 +69,7 @@ impl Topic {
 impl Selection {
     /// The topic that the mode and the view stand for.
     pub fn topic(&self) -> Topic {
-        Topic::of(self.look())
+        Topic::of(self.arrangement())
     }
 
     pub(crate) fn show_topic(&mut self, topic: Topic, now: Moment) {

@@ -49,7 +49,7 @@ pub enum Action {
     /// Warns that the browser has refused to store something.
     Warn(Unstored),
     /// Dismisses the notice with this number.
-    Quiet(u32),
+    DismissNotice(u32),
     /// Merges stored results into those of the lesson with this ID.
     Restore(Rc<str>, Box<Results>),
     /// Forgets the results of all lessons.
@@ -136,7 +136,7 @@ impl Action {
     pub(super) fn interrupts(&self) -> Interrupts {
         use Action::*;
         match self {
-            Clock(_) | Quiet(_) | Merge(super::Merge::Options(_)) => Interrupts::Nothing,
+            Clock(_) | DismissNotice(_) | Merge(super::Merge::Options(_)) => Interrupts::Nothing,
             Author(action) => action.interrupts(),
             Hosting(action) => action.interrupts(),
             Stored(action) => action.interrupts(),
@@ -181,7 +181,7 @@ impl Session {
             Action::Say(text) => self.say(text, false),
             Action::Fail(text) => self.say(text, true),
             Action::Warn(unstored) => self.warn_of(unstored),
-            Action::Quiet(number) => {
+            Action::DismissNotice(number) => {
                 self.parts.notice.take_if(|notice| notice.number == number);
                 self.pending.loading.dismiss(number);
             }

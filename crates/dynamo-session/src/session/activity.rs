@@ -64,7 +64,7 @@ impl Session {
         if earlier.chapter().is_some() && earlier.document.opened != self.document.opened {
             *self = earlier;
             self.parts.notice = None;
-            let view = self.document.activity.staging().and_then(|it| it.look.view);
+            let view = self.document.activity.staging().and_then(|it| it.arrangement.view);
             (self.selection_mut().view, self.selection_mut().enlarged) = (view, view.map(|_| true));
         }
     }

@@ -21,7 +21,7 @@ impl Session {
     /// While steps are being added, how many precede the next one.
     pub fn adding_after(&self) -> Option<usize> {
         self.adding_to?;
-        let step = match self.rest() {
+        let step = match self.next_turn() {
             Some(rest) => rest.document.run.index().steps.current(rest.moment),
             None => self.current_step(),
         };

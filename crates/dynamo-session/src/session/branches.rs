@@ -44,7 +44,7 @@ impl Session {
             Branching::Rename(index, name) => self.rename(index, name)?,
             Branching::Drop(index) => self.drop_branch(index),
             Branching::Compare(place) => self.compare(place),
-            Branching::Vary(premise) => self.vary(premise)?,
+            Branching::Vary(what_if) => self.vary(what_if)?,
             Branching::Swap => self.swap(),
             Branching::Part => self.change(Edit::Part),
         }
@@ -110,9 +110,9 @@ impl Session {
         }
     }
 
-    pub(super) fn vary(&mut self, premise: WhatIf) -> Result<(), Refusal> {
+    pub(super) fn vary(&mut self, what_if: WhatIf) -> Result<(), Refusal> {
         self.close_why();
-        self.document_mut().apply(Edit::Vary(premise))
+        self.document_mut().apply(Edit::Vary(what_if))
     }
 
     /// Ends a comparison whose second run cannot have the user's commands any more, and says why.
@@ -126,10 +126,10 @@ impl Session {
 
     /// Why a change of the script has dropped the comparison that `before` had.
     fn misfit_of(&self, before: &Session) -> Option<String> {
-        let premise = before.document.variant()?;
+        let what_if = before.document.variant()?;
         if self.document.comparison.is_some() || self.document.opened != before.document.opened {
             return None;
         }
-        premise.apply(self.document.run.get().script()).err()
+        what_if.apply(self.document.run.get().script()).err()
     }
 }

@@ -13,7 +13,7 @@ use crate::commands::routing;
 use crate::commands::what_if::WhatIf;
 use crate::document::player::Stages;
 use crate::document::{Document, Edit};
-use crate::selection::look::Look;
+use crate::selection::arrangement::Arrangement;
 use crate::selection::topic::Topic;
 use crate::trace::order::Turn;
 use crate::trace::refusal::Refusal;
@@ -142,8 +142,8 @@ impl Session {
     /// Begins to show an action. In free play that is short, because the user repeats it.
     pub(super) fn present(&mut self) {
         if self.chapter().is_none() && !self.document.is_lesson() {
-            self.parts.player.begin_click(&self.user.habits);
-            self.pending.keeps_look = true;
+            self.parts.player.begin_click(&self.user.preferences);
+            self.pending.keeps_arrangement = true;
         }
         self.parts.player.restart_caption(&self.parts.document.run);
     }
@@ -251,7 +251,7 @@ impl Session {
             // Another kind of command begins another step, and each step has its own look.
             let kind = std::mem::discriminant(&command);
             if last_kind.replace(kind).is_some_and(|last| last != kind) {
-                self.remember_look();
+                self.remember_arrangement();
             }
             if let Command::Operation(it) = &mut command {
                 let run = self.document.run.get();
@@ -265,7 +265,8 @@ impl Session {
                 let stays = matches!(self.selection.topic(), Topic::Merkle | Topic::Gossip);
                 if !workload.is_off() && !self.document.is_lesson() && !stays {
                     let enlarged = self.selection.enlarged;
-                    self.selection_mut().show(Look { enlarged, ..Look::of(Mode::Keys) });
+                    self.selection_mut()
+                        .show(Arrangement { enlarged, ..Arrangement::of(Mode::Keys) });
                 }
                 // A workload has no single result: it is there to be watched.
                 (plays, runs_freely) = (true, true);
@@ -273,7 +274,7 @@ impl Session {
             self.insert(command)?;
         }
         if has_commands {
-            self.remember_look();
+            self.remember_arrangement();
         }
         let now = self.playhead();
         self.delay_later_steps(later, &old)?;

@@ -8,7 +8,7 @@ use crate::course::outline::{self, Outline};
 use crate::document::Edit;
 use crate::document::rearrange::Rearranged;
 use crate::document::unapplied::StepEdit;
-use crate::selection::look::Look;
+use crate::selection::arrangement::Arrangement;
 use crate::selection::tool::Tool;
 use crate::trace::order::{self, Way};
 use crate::trace::refusal::Refusal;
@@ -29,14 +29,14 @@ impl Session {
         if index >= listed.index().steps.all().len() || commands == self.step_commands(index) {
             return Ok(());
         }
-        let look = self.step_look();
+        let arrangement = self.step_arrangement();
         self.begin_rearranging();
         // A deleted step keeps its edit, for Undo to restore both.
         if !commands.is_empty() {
             self.document_mut().set_step_edit(index, None);
         }
         let result = self.document.with_commands(&listed, index, commands)?;
-        self.adopt_rearranged(result, look);
+        self.adopt_rearranged(result, arrangement);
         Ok(())
     }
 
@@ -54,7 +54,7 @@ impl Session {
         let before = self.clone();
         self.begin_rearranging();
         match self.document.with_move(&listed, index, neighbour) {
-            Some(result) => self.adopt_rearranged(result, before.step_look()),
+            Some(result) => self.adopt_rearranged(result, before.step_arrangement()),
             None => *self = before,
         }
     }
@@ -65,7 +65,7 @@ impl Session {
         self.leave_text();
     }
 
-    fn adopt_rearranged(&mut self, result: Rearranged, look: Option<Look>) {
+    fn adopt_rearranged(&mut self, result: Rearranged, arrangement: Option<Arrangement>) {
         let Rearranged { mut document, is_new, notices, step } = result;
         if is_new {
             self.detach();
@@ -78,7 +78,7 @@ impl Session {
         }
         self.pause_at(Moment::default());
         step.into_iter().for_each(|it| self.go_to(it));
-        self.follow_look(look);
+        self.follow_arrangement(arrangement);
         self.mark_as_work();
     }
 
@@ -90,18 +90,18 @@ impl Session {
 
     /// The steps of the shown run with their notes.
     pub fn outline(&self) -> Outline {
-        Outline::of(&self.document.run, self.document.activity.base_look())
+        Outline::of(&self.document.run, self.document.activity.base_arrangement())
     }
 
     pub(super) fn change_outline(&mut self, change: &dyn Fn(&mut Outline), continues: bool) {
-        let (old, look) = (self.outline(), self.step_look());
+        let (old, arrangement) = (self.outline(), self.step_arrangement());
         let mut new = old.clone();
         change(&mut new);
         let script = new.annotated(&old, &self.document.run);
         if script != *self.document.run.get().script() {
             self.annotate(script, continues);
             self.parts.player.set_playing(false);
-            self.follow_look(look);
+            self.follow_arrangement(arrangement);
         }
     }
 
@@ -123,21 +123,26 @@ impl Session {
     }
 
     /// What the current step remembers.
-    pub(crate) fn step_look(&self) -> Option<Look> {
-        Look::of_step(&self.document.run, self.current_step()?, self.document.activity.base_look())
+    pub(crate) fn step_arrangement(&self) -> Option<Arrangement> {
+        Arrangement::of_step(
+            &self.document.run,
+            self.current_step()?,
+            self.document.activity.base_arrangement(),
+        )
     }
 
     /// Shows a step that the playhead has entered as it was recorded.
     pub(super) fn follow_step(&mut self, before: &Session) {
         let is_same_run = self.document.run.is_same_run(&before.document.run);
         let has_stepped = is_same_run && self.current_step() != before.current_step();
-        let is_busy =
-            self.pending.keeps_look || before.player.is_lagging() || before.is_open(Layer::Why);
+        let is_busy = self.pending.keeps_arrangement
+            || before.player.is_lagging()
+            || before.is_open(Layer::Why);
         if has_stepped && !is_busy {
-            self.follow_look(before.step_look());
+            self.follow_arrangement(before.step_arrangement());
         }
         if !self.player.is_playing() && self.player.stop().is_none() && !self.is_live() {
-            self.pending.keeps_look = false;
+            self.pending.keeps_arrangement = false;
         }
     }
 
@@ -157,20 +162,20 @@ impl Session {
     }
 
     /// Between steps that look alike, the user's own choice stays.
-    pub(super) fn follow_look(&mut self, before: Option<Look>) {
-        let look = self.step_look();
-        if look != before && !self.document.is_lesson() && !self.is_open(Layer::Why) {
-            let look = Look {
+    pub(super) fn follow_arrangement(&mut self, before: Option<Arrangement>) {
+        let arrangement = self.step_arrangement();
+        if arrangement != before && !self.document.is_lesson() && !self.is_open(Layer::Why) {
+            let arrangement = Arrangement {
                 enlarged: self.selection.enlarged,
-                ..look.unwrap_or(self.document.activity.base_look())
+                ..arrangement.unwrap_or(self.document.activity.base_arrangement())
             };
-            self.selection_mut().show(look);
+            self.selection_mut().show(arrangement);
         }
     }
 
     /// Notes the mode and the view on the step that the user has just begun.
-    pub(super) fn remember_look(&mut self) {
-        if let Some(edit) = self.document.noting(self.selection.look(), self.playhead()) {
+    pub(super) fn remember_arrangement(&mut self) {
+        if let Some(edit) = self.document.noting(self.selection.arrangement(), self.playhead()) {
             self.change(edit);
         }
     }

@@ -156,7 +156,7 @@ impl Session {
     /// does not hash the trace, so it is cheap enough for every change.
     pub fn autosave(&self) -> Saved {
         let bookmark = Bookmark { pick: None, ..self.bookmark() };
-        if let Some(rest) = self.rest() {
+        if let Some(rest) = self.next_turn() {
             return rest.document.unrecorded(Bookmark { moment: rest.moment, ..bookmark });
         } else if self.player.has_stages() {
             return self.reduce(Jump::ToResult).autosave();
@@ -181,7 +181,7 @@ impl Session {
         self.end_lecture();
         let activity = if is_own { Activity::Own } else { Activity::of(&saved) };
         self.open(saved, activity);
-        self.follow_look(None);
+        self.follow_arrangement(None);
         self.mark_as_work();
     }
 

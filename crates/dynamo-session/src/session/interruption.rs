@@ -72,10 +72,10 @@ impl Session {
         self.end_lecture();
         self.open(Saved { bookmark, ..extensible(script) }, Activity::Opened);
         self.document_mut().name_versions_like(&labelling);
-        if let Some(premise) = variant {
-            self.change(Edit::Vary(premise));
+        if let Some(what_if) = variant {
+            self.change(Edit::Vary(what_if));
         }
-        self.selection_mut().show(slide.selection.look());
+        self.selection_mut().show(slide.selection.arrangement());
         self.parts.notice = None;
         let left = LeftSlide {
             lecture,

@@ -76,7 +76,7 @@ impl Layers {
             tool: selection.tool.filter(|_| has_tool),
             inspector: inspected.and_then(|pick| pick.name(selection.focus.as_ref())),
             why: Explanation::of(session),
-            replay: session.replay().map(|replay| replay.premise().clone()),
+            replay: session.replay().map(|replay| replay.what_if().clone()),
             turn: simulated.map(|replay| replay.turn),
         }
     }
@@ -203,8 +203,8 @@ impl Session {
             }
         }
         // The replay comes last, because any other change closes it.
-        if let Some(premise) = layers.replay
-            && self.reopen_replay(premise, layers.turn).is_none()
+        if let Some(what_if) = layers.replay
+            && self.reopen_replay(what_if, layers.turn).is_none()
         {
             ignored.push("replay".into());
         }
@@ -248,12 +248,12 @@ impl Session {
         self.attempt(|session| session.merge(Merge::Open(read)));
     }
 
-    fn reopen_replay(&mut self, premise: WhatIf, turn: Option<usize>) -> Option<()> {
+    fn reopen_replay(&mut self, what_if: WhatIf, turn: Option<usize>) -> Option<()> {
         // Under traffic, a comparison is no layer, and a link has `compare=` for it.
         if has_workload(self.document.run.get().script()) {
             return None;
         }
-        self.open_replay(premise).ok()?;
+        self.open_replay(what_if).ok()?;
         let mut replay = self.pending.replay.take()?.simulated(&self.document).ok()?;
         let turns = replay.replayed()?.turns.len();
         replay.turn = turn.filter(|turn| *turn < turns).unwrap_or(replay.turn);

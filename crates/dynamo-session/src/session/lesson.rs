@@ -66,7 +66,7 @@ impl Session {
         self.extend(run);
         if let Some(end) = end {
             self.play_to(end);
-            self.parts.player.begin_click(&self.user.habits);
+            self.parts.player.begin_click(&self.user.preferences);
         }
     }
 
@@ -95,7 +95,7 @@ impl Session {
     fn show_step(&mut self, study: &Study, view: &StepView) {
         let selection = self.selection_mut();
         selection.focus = study.key(study.step).or(selection.focus.take());
-        selection.show(view.look(selection.look()));
+        selection.show(view.arrangement(selection.arrangement()));
         // All keys marks a key of the text as it marks one that is typed.
         let is_named = selection.focus.as_ref().is_some_and(|key| study.mentions(key));
         selection.is_typed = is_named && view.mode == Mode::Keys;

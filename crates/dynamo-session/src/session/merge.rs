@@ -100,7 +100,7 @@ impl Session {
             return Ok(());
         }
         self.show_topic(Topic::OneKey);
-        self.pending.keeps_look = true;
+        self.pending.keeps_arrangement = true;
         if let Some(read) = reading::complete_read(&self.document.run, &view, &get.key) {
             self.open_merge(read);
             return Ok(());

@@ -133,7 +133,7 @@ impl Session {
         self.selection_mut().tool.take_if(|tool| tool.is_gallery());
         let activity = Activity::of(&saved);
         self.open(saved, activity);
-        self.follow_look(None);
+        self.follow_arrangement(None);
     }
 
     /// The script of a new document.
@@ -309,15 +309,15 @@ impl Session {
     /// Gives an example the comparison, the view and the start that it is about.
     fn stage(&mut self, staging: Staging, has_bookmark: bool) {
         // An edited copy may have that setting itself.
-        if let Some(premise) = staging.variant.and_then(WhatIf::named)
-            && premise.differs_from(self.document.tree.trunk())
+        if let Some(what_if) = staging.variant.and_then(WhatIf::named)
+            && what_if.differs_from(self.document.tree.trunk())
         {
-            self.change(Edit::Vary(premise));
+            self.change(Edit::Vary(what_if));
         }
         let selection = self.selection_mut();
         // A link's bookmark keeps its selection, whatever the mode.
-        (selection.mode, selection.tool) = (staging.look.mode, None);
-        selection.show(staging.look);
+        (selection.mode, selection.tool) = (staging.arrangement.mode, None);
+        selection.show(staging.arrangement);
         if !has_bookmark {
             self.pause_at(Moment::at(staging.start));
         }

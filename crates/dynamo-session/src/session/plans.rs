@@ -62,7 +62,7 @@ impl Session {
         let now = self.playhead();
         let Batch { commands, awaited, end } = Batch::of(&self.document.run, now, count, first)?;
         self.add(commands)?;
-        self.remember_look();
+        self.remember_arrangement();
         self.delay_later_steps(later, &old)?;
         if !self.is_live() {
             let stop = self.look_ahead(|run| Stop::result(run, end, awaited));

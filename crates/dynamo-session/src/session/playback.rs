@@ -73,7 +73,7 @@ impl Session {
             Playback::Rewind => self.pause_at(Moment::default()),
             Playback::Toggle if !was_playing => self.play(),
             Playback::Toggle | Playback::Pause => self.parts.player.set_playing(false),
-            Playback::Speed(speed) => self.user.habits.speed = speed,
+            Playback::Speed(speed) => self.user.preferences.speed = speed,
             Playback::RunUntil(condition) => {
                 self.parts.player.set_playing(false);
                 self.look(Search::new(condition, self.pictured_run(), self.playhead()));
@@ -117,7 +117,7 @@ impl Session {
     }
 
     pub(super) fn seek(&mut self, moment: Moment) {
-        self.pending.keeps_look = false;
+        self.pending.keeps_arrangement = false;
         self.simulate_to(moment.time);
         // Only now is it known whether the run goes that far.
         let limit = self.pictured_run().limit();
@@ -169,10 +169,12 @@ impl Session {
         if !self.player.is_playing() {
             return;
         }
-        let (watched, habits) = (&self.watched(), &mut self.user.habits);
+        let (watched, preferences) = (&self.watched(), &mut self.user.preferences);
         let run = match millis {
-            Some(millis) => self.parts.player.tick(&self.parts.document, habits, watched, millis),
-            None => self.parts.player.still(&self.parts.document, habits, watched),
+            Some(millis) => {
+                self.parts.player.tick(&self.parts.document, preferences, watched, millis)
+            }
+            None => self.parts.player.still(&self.parts.document, preferences, watched),
         };
         self.extend(run);
         self.settle();
@@ -185,7 +187,7 @@ impl Session {
 
     /// Keeps the schedule true of the run and of the mode.
     pub(super) fn follow_schedule(&mut self) {
-        self.parts.player.prepare(&self.parts.document, &self.user.habits, &self.watched());
+        self.parts.player.prepare(&self.parts.document, &self.user.preferences, &self.watched());
     }
 
     fn show(&mut self, id: EventId, pick: Option<Pick>) {
@@ -240,7 +242,7 @@ impl Session {
         self.selection_mut().why = None;
         self.selection_mut().follow_step(step);
         self.pause_at(stops::step(&run, step));
-        self.follow_look(None);
+        self.follow_arrangement(None);
     }
 
     /// Plays and searches one more slice.

@@ -34,7 +34,7 @@ impl Session {
     /// The race that an input would cause at the moment on screen.
     pub(super) fn race_of(&self, input: &UserInput) -> Option<Rc<Race>> {
         let &UserInput::Command(Command::Crash(node)) = input else { return None };
-        let rest = self.rest().filter(|_| self.offers().shortcuts)?;
+        let rest = self.next_turn().filter(|_| self.offers().shortcuts)?;
         let verb = match rest.view().requests.get(&self.player.request()?)?.started.access {
             Access::Get { .. } => "get",
             Access::Put { value: None, .. } => "delete",
@@ -52,7 +52,7 @@ impl Session {
         self.selection_mut().forget_events();
         self.follow_rest();
         // The user may have fixed the speed since, at which nothing takes turns.
-        if self.rest().is_none() {
+        if self.next_turn().is_none() {
             self.skip_to_result();
         }
         // Whoever asks for this needs no advice on how to interrupt.

@@ -29,7 +29,7 @@ impl Session {
         } else {
             let later = self.make_room(end.time.since(self.playhead().time))?;
             self.add(commands.clone())?;
-            self.remember_look_on(&commands, end);
+            self.remember_arrangement_on(&commands, end);
             self.delay_later_steps(later, &before.document)?;
         }
         if !self.is_live() {
@@ -43,8 +43,9 @@ impl Session {
     }
 
     /// Each command can begin a step, which would leave the user's mode unless it has a note.
-    fn remember_look_on(&mut self, commands: &[(Moment, Command)], end: Moment) {
-        let Some(Edit::Comment(_, note)) = self.document.noting(self.selection.look(), end) else {
+    fn remember_arrangement_on(&mut self, commands: &[(Moment, Command)], end: Moment) {
+        let Some(Edit::Comment(_, note)) = self.document.noting(self.selection.arrangement(), end)
+        else {
             return;
         };
         for (at, command) in commands {

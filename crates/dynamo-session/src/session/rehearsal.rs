@@ -8,7 +8,7 @@ use dynamo_sim::script::Setting;
 use super::{Session, UserInput};
 use crate::document::activity::Activity;
 use crate::document::file::extensible;
-use crate::document::player::Habits;
+use crate::document::player::Preferences;
 use crate::tour::chapter::Chapter;
 use crate::tour::staged;
 use crate::tour::suggestion::TourStep;
@@ -65,7 +65,7 @@ impl Session {
         self.pause_at(start);
         self.play_to(copy.playhead());
         // As one action, these steps get fewer captions. Each still has its time to be read.
-        self.parts.player.begin_click(&Habits::default());
+        self.parts.player.begin_click(&Preferences::default());
         self.present();
         Ok(())
     }

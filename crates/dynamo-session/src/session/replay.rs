@@ -50,7 +50,7 @@ impl Session {
     /// while that replay is open, because the controls are only rendered again for another view.
     pub fn replay_offer(&self, view: &View) -> Option<Offer> {
         let may_offer = self.offers().remedies && self.document.comparison.is_none();
-        let document = self.rest().map_or(&self.document, |rest| &rest.document);
+        let document = self.next_turn().map_or(&self.document, |rest| &rest.document);
         may_offer.then(|| Offer::of(document.run.get().script(), view))?
     }
 
@@ -66,7 +66,7 @@ impl Session {
 
     pub(super) fn control_replay(&mut self, action: Replaying) -> Result<(), Refusal> {
         match action {
-            Replaying::Open(premise) => self.open_replay(premise)?,
+            Replaying::Open(what_if) => self.open_replay(what_if)?,
             Replaying::Simulate => self.simulate_replay(),
             Replaying::Turn(way) => {
                 if let Some(open) = &mut self.pending.replay {
@@ -98,7 +98,7 @@ impl Session {
             | Action::Say(_)
             | Action::Fail(_)
             | Action::Warn(_)
-            | Action::Quiet(_) => {}
+            | Action::DismissNotice(_) => {}
             _ => self.pending.replay = None,
         }
         action
@@ -112,28 +112,28 @@ impl Session {
         }
     }
 
-    pub(super) fn open_replay(&mut self, premise: WhatIf) -> Result<(), Refusal> {
+    pub(super) fn open_replay(&mut self, what_if: WhatIf) -> Result<(), Refusal> {
         self.require_shortcuts()?;
         // Traffic has no turns, so its two runs share a clock.
         if has_workload(self.document.run.get().script()) {
-            return self.compare_traffic(premise);
+            return self.compare_traffic(what_if);
         }
         if !self.is_open(Layer::Why) {
             self.skip_to_result();
         }
         self.parts.player.set_playing(false);
-        self.pending.replay = Some(Rc::new(OpenReplay::new(premise)));
+        self.pending.replay = Some(Rc::new(OpenReplay::new(what_if)));
         Ok(())
     }
 
-    /// Shows both runs. If the premise is about a request, plays that again and says how it ends.
-    fn compare_traffic(&mut self, premise: WhatIf) -> Result<(), Refusal> {
-        if premise.faults().is_empty() && !premise.differs_from(self.document.run.get().script()) {
+    /// Shows both runs. If the change is about a request, plays that again and says how it ends.
+    fn compare_traffic(&mut self, what_if: WhatIf) -> Result<(), Refusal> {
+        if what_if.faults().is_empty() && !what_if.differs_from(self.document.run.get().script()) {
             return Err("Your run has these settings already. Change one to compare.".into());
         }
-        let request = premise.request;
+        let request = what_if.request;
         let view = self.document.run.get().view_at(Moment::end_of(self.document.run.known_until()));
-        self.vary(premise)?;
+        self.vary(what_if)?;
         // The form covers the totals, and on a phone the chart too.
         self.selection_mut().tool.take_if(|tool| *tool == Tool::Settings);
         let Some(state) = request.and_then(|id| view.requests.get(&id)) else { return Ok(()) };
@@ -176,7 +176,7 @@ impl Session {
 
     /// Replaces the run with the variant beside it.
     fn adopt_variant(&mut self) -> Result<(), Refusal> {
-        let Some(premise) = self.document.variant().cloned() else { return Ok(()) };
+        let Some(what_if) = self.document.variant().cloned() else { return Ok(()) };
         self.require_shortcuts()?;
         self.close_why();
         self.checkpoint();
@@ -185,33 +185,33 @@ impl Session {
         if needs_copy {
             self.detach();
         }
-        self.without_undo(|session| session.reopen_with(&premise))?;
+        self.without_undo(|session| session.reopen_with(&what_if))?;
         // An example opens with a comparison of its own.
         self.change(Edit::Part);
         if needs_copy {
             self.say(ON_A_COPY.into(), false);
         } else if self.notice.is_none() {
-            self.say_briefly(format!("Your run now has {}.", premise.name()));
+            self.say_briefly(format!("Your run now has {}.", what_if.name()));
         }
         Ok(())
     }
 
     fn switch_last_write_wins(&mut self, is_on: bool) -> Result<(), Refusal> {
         let script = self.document.run.get().script().clone();
-        let premise = WhatIf::last_write_wins(is_on);
+        let what_if = WhatIf::last_write_wins(is_on);
         if has_workload(&script) {
-            self.open_replay(premise)?;
+            self.open_replay(what_if)?;
             // The switch stays as it was, and would seem to be dead.
             self.say_briefly("Stored versions cannot be converted, so this is a replay.".into());
             return Ok(());
         }
         if self.document.study().is_some() {
             // A lesson would grade an adopted replay.
-            self.reopen_with(&premise)?;
+            self.reopen_with(&what_if)?;
         } else {
             self.close_why();
             self.skip_to_result();
-            let replayed = self.document.replayed(&premise)?;
+            let replayed = self.document.replayed(&what_if)?;
             // No past result changes unseen.
             if !matches!(replayed.verdict(), ReplayVerdict::Same(_)) {
                 self.parts.player.set_playing(false);
@@ -228,10 +228,10 @@ impl Session {
     }
 
     /// Replaces the run with its replay, at the same point of its story.
-    pub(super) fn replay_in_place(&mut self, premise: &WhatIf) -> Result<(), Refusal> {
+    pub(super) fn replay_in_place(&mut self, what_if: &WhatIf) -> Result<(), Refusal> {
         self.close_why();
         self.skip_to_result();
-        let replayed = self.document.replayed(premise)?;
+        let replayed = self.document.replayed(what_if)?;
         self.continue_from(&replayed, self.playhead(), false);
         Ok(())
     }
@@ -261,14 +261,14 @@ impl Session {
     }
 
     /// Opens the script again with other settings and the same times. A large run loads in slices.
-    fn reopen_with(&mut self, premise: &WhatIf) -> Result<(), Refusal> {
+    fn reopen_with(&mut self, what_if: &WhatIf) -> Result<(), Refusal> {
         self.close_why();
         let saved = self.autosave();
-        let look = self.selection.look();
+        let arrangement = self.selection.arrangement();
         let period = self.selection.period;
-        let tree = BranchTree::begin(premise.apply(&saved.script())?);
+        let tree = BranchTree::begin(what_if.apply(&saved.script())?);
         self.edit(Saved { tree, shown: dynamo_sim::history::Place::Trunk, ..saved });
-        self.selection_mut().show(look);
+        self.selection_mut().show(arrangement);
         // The faults keep their times, so the chosen period is still the same one.
         self.selection_mut().period = period;
         Ok(())

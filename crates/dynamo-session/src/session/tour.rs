@@ -147,8 +147,8 @@ impl Session {
         let Some(suggestion) = self.suggestion() else { return Ok(()) };
         // Time may have been running freely, but a step ends at its result.
         self.parts.player.set_playing(false);
-        let look = suggestion.look(self.selection.look());
-        self.selection_mut().show(look);
+        let arrangement = suggestion.arrangement(self.selection.arrangement());
+        self.selection_mut().show(arrangement);
         let asked = suggestion.prediction.zip(answer).map(|it| (it, self.view()));
         // These only complete a step that was paused or rewound.
         self.pending
@@ -206,9 +206,9 @@ impl Session {
                 if let Some(index) =
                     steps.iter().position(|step| step.subject == StepSubject::Restart)
                 {
-                    let look = self.selection.look();
+                    let arrangement = self.selection.arrangement();
                     self.go_to(index);
-                    self.selection_mut().show(look);
+                    self.selection_mut().show(arrangement);
                     self.play();
                 }
             }

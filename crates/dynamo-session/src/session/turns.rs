@@ -19,7 +19,7 @@ const ARRIVED: &str = "That message is no longer in flight, so nothing was done 
 
 /// Where the next click applies, while that is ahead of the picture.
 #[derive(Debug)]
-pub struct Rest {
+pub struct NextTurn {
     /// The document, with all stages of the playing action.
     pub document: Rc<Document>,
     /// The moment at which that action is over.
@@ -27,14 +27,14 @@ pub struct Rest {
     view: OnceCell<Rc<View>>,
 }
 
-impl Rest {
+impl NextTurn {
     /// The cluster at that moment.
     pub fn view(&self) -> &Rc<View> {
         self.view.get_or_init(|| Rc::new(self.document.run.get().view_at(self.moment)))
     }
 }
 
-impl PartialEq for Rest {
+impl PartialEq for NextTurn {
     fn eq(&self, other: &Self) -> bool {
         self.document.run == other.document.run && self.moment == other.moment
     }
@@ -42,7 +42,7 @@ impl PartialEq for Rest {
 
 impl Session {
     /// Where a button applies, unless that is the moment on screen.
-    pub fn rest(&self) -> Option<&Rc<Rest>> {
+    pub fn next_turn(&self) -> Option<&Rc<NextTurn>> {
         self.pending.rest.as_ref()
     }
 
@@ -78,13 +78,13 @@ impl Session {
             let mut ahead = self.clone();
             ahead.go_to_turn();
             let (moment, document) = (ahead.playhead(), ahead.parts.document);
-            self.pending.rest = Some(Rc::new(Rest { document, moment, view: OnceCell::new() }));
+            self.pending.rest = Some(Rc::new(NextTurn { document, moment, view: OnceCell::new() }));
         }
     }
 
     /// While earlier clicks wait, a command at the moment on screen would overtake them.
     pub(super) fn give_now(&mut self, input: UserInput) -> Result<(), Refusal> {
-        match self.rest().filter(|_| self.player.is_lagging()) {
+        match self.next_turn().filter(|_| self.player.is_lagging()) {
             None => {
                 let race = self.race_of(&input);
                 self.give(input)?;
@@ -97,7 +97,7 @@ impl Session {
     }
 
     pub(super) fn give_in_turn(&mut self, input: UserInput) -> Result<(), Refusal> {
-        let Some(view) = self.rest().map(|rest| rest.view().clone()) else {
+        let Some(view) = self.next_turn().map(|rest| rest.view().clone()) else {
             return self.give(input);
         };
         if self.player.is_lagging() && is_repeated(&input, &view) {

@@ -51,7 +51,7 @@ impl Shown {
                 && (!state.is_up() || machines::signs(state).is_empty())
                 && has_departed(view, node)
                 && !rumour.as_ref().is_some_and(|rumour| rumour.includes(node))
-                && ![subject, self.eyes].contains(&Some(node))
+                && ![subject, self.viewed_node].contains(&Some(node))
                 && self.pick != Some(Pick::Node(node))
                 && !self.why.as_ref().is_some_and(|why| why.answer.may_name(node))
         };

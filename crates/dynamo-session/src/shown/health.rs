@@ -235,10 +235,10 @@ impl Report {
         script.until = Some(end);
         let mut own_name = "this run".to_string();
         let mut other = None;
-        if let Some(premise) = &step.variant {
-            let [own, replayed] = premise.run_names(&script);
+        if let Some(what_if) = &step.variant {
+            let [own, replayed] = what_if.run_names(&script);
             own_name = own;
-            other = premise.apply(&script).ok().map(|script| (replayed, script));
+            other = what_if.apply(&script).ok().map(|script| (replayed, script));
         }
         let first = (own_name, script);
         let (mut runs, mut of) = (Vec::new(), Vec::new());

@@ -7,7 +7,7 @@ use dynamo_core::{Message, Operation, Outcome, RequestId, Sibling, Slot, Store};
 use dynamo_explain::phrases::{ended_after, label, refusal};
 use dynamo_sim::script::MessageFault;
 use dynamo_sim::trace::{Access, Ended};
-use dynamo_sim::transcript::{Row, RowWords, fact_words, retry_words, unknown_outcome};
+use dynamo_sim::transcript::{RowWords, TranscriptRow, fact_words, retry_words, unknown_outcome};
 use dynamo_sim::{Command, TraceEvent, hold};
 
 use super::phrase::{Detail, Phrase, puts_of, verb};
@@ -18,17 +18,17 @@ use crate::words::text;
 const MOST_SLOTS: usize = 4;
 
 /// What a row says.
-pub struct Entry {
+pub struct LogEntry {
     /// What happened.
     pub what: Phrase,
     /// Its result, or the section of the paper.
     pub note: Phrase,
 }
 
-impl Entry {
+impl LogEntry {
     /// The entry for a row at or before the current moment.
-    pub fn of(shown: &Shown, row: &Row) -> Self {
-        reworded(shown, row).unwrap_or_else(|| Entry {
+    pub fn of(shown: &Shown, row: &TranscriptRow) -> Self {
+        reworded(shown, row).unwrap_or_else(|| LogEntry {
             what: Phrase::new(&text(&row.what)),
             note: Phrase::new(&row.note),
         })
@@ -36,7 +36,7 @@ impl Entry {
 }
 
 /// What is wrong with the result in a row, as of the current moment. Its client sees a success.
-pub fn anomaly(shown: &Shown, row: &Row) -> Option<Anomaly> {
+pub fn anomaly(shown: &Shown, row: &TranscriptRow) -> Option<Anomaly> {
     let request = match shown.run.get().trace().get(row.id)?.event {
         TraceEvent::OperationEnded { request, .. } => request,
         _ => return None,
@@ -44,7 +44,7 @@ pub fn anomaly(shown: &Shown, row: &Row) -> Option<Anomaly> {
     shown.run.audit().flag(request, shown.events).map(|flag| flag.anomaly)
 }
 
-fn reworded(shown: &Shown, row: &Row) -> Option<Entry> {
+fn reworded(shown: &Shown, row: &TranscriptRow) -> Option<LogEntry> {
     let run = shown.run.get();
     let trace = run.trace();
     let sent = |start, id| Some(Phrase::new(start).and(message(shown, trace.message(id)?.1)?));
@@ -66,7 +66,7 @@ fn reworded(shown: &Shown, row: &Row) -> Option<Entry> {
         TraceEvent::MessageCopied { original, .. } => sent("duplicate: ", *original)?,
         TraceEvent::MessageAltered { sent: id, .. } => sent("corrupted: ", *id)?,
         TraceEvent::MessageDelayed { sent: id, due } if hold::is_held(*due) => {
-            return Some(Entry { what: sent("held: ", *id)?, note: Phrase::default() });
+            return Some(LogEntry { what: sent("held: ", *id)?, note: Phrase::default() });
         }
         TraceEvent::MessageDelayed { sent: id, .. } => sent("delayed: ", *id)?,
         TraceEvent::Noted { node, fact } => {
@@ -91,7 +91,7 @@ fn reworded(shown: &Shown, row: &Row) -> Option<Entry> {
         }
         TraceEvent::DiskCompleted { asked, outcome, .. } => {
             let what = stored(shown, trace.operation(*asked)?, outcome)?;
-            return Some(Entry { what, note: Phrase::default() });
+            return Some(LogEntry { what, note: Phrase::default() });
         }
         TraceEvent::DiskChanged { slots, .. } => {
             let mut note = Phrase::default();
@@ -108,11 +108,11 @@ fn reworded(shown: &Shown, row: &Row) -> Option<Entry> {
             if slots.len() > MOST_SLOTS {
                 note = note.words(&format!(", and {} more", slots.len() - MOST_SLOTS));
             }
-            return Some(Entry { what: Phrase::new(&row.what), note });
+            return Some(LogEntry { what: Phrase::new(&row.what), note });
         }
         _ => return None,
     };
-    Some(Entry { what, note: Phrase::new(&row.note) })
+    Some(LogEntry { what, note: Phrase::new(&row.note) })
 }
 
 /// The transcript's words around the page's name for their request, if they have one.

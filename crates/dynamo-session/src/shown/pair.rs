@@ -16,7 +16,7 @@ use crate::trace::shared::SharedRun;
 
 /// The second run at the current moment.
 #[derive(Debug)]
-pub struct Beside {
+pub struct SecondRun {
     /// Its place in the tree.
     pub place: Place,
     /// Whether it is drawn before the shown run.
@@ -56,14 +56,14 @@ struct Inputs {
     focus: Option<Key>,
 }
 
-impl Beside {
+impl SecondRun {
     /// The second run, and how many of its records the view includes.
     pub fn run(&self) -> (&SharedRun, usize) {
         (&self.of.runs[1], self.of.events[1])
     }
 }
 
-impl PartialEq for Beside {
+impl PartialEq for SecondRun {
     fn eq(&self, other: &Self) -> bool {
         self.place == other.place && self.is_first == other.is_first && self.of == other.of
     }
@@ -74,7 +74,7 @@ impl PartialEq for Beside {
 pub struct Cache {
     cursor: Option<(SharedRun, Cursor)>,
     tallies: Vec<(SharedRun, AuditedTallies)>,
-    last: Option<Rc<Beside>>,
+    last: Option<Rc<SecondRun>>,
 }
 
 /// The second run, if two runs are compared. A variant is left out unless the screen has room.
@@ -84,7 +84,7 @@ pub fn beside(
     shown: &View,
     events: usize,
     has_room: bool,
-) -> Option<Rc<Beside>> {
+) -> Option<Rc<SecondRun>> {
     let Some(Comparison { place, run, is_first, variant }) =
         session.run_beside().filter(|it| has_room || it.variant.is_none())
     else {
@@ -104,7 +104,7 @@ pub fn beside(
         focus: session.selection.focus.clone(),
     };
     let last = cache.last.take();
-    let same_puts = |last: &&Rc<Beside>| last.of.runs == of.runs && last.of.focus == of.focus;
+    let same_puts = |last: &&Rc<SecondRun>| last.of.runs == of.runs && last.of.focus == of.focus;
     let (order, letters) = match last.as_ref().filter(same_puts) {
         Some(last) => (last.order.clone(), last.letters.clone()),
         None => in_one_order(&of),
@@ -120,7 +120,7 @@ pub fn beside(
     };
     let view = Rc::new(view);
     let is_variant = variant.is_some();
-    let beside = Rc::new(Beside {
+    let beside = Rc::new(SecondRun {
         place,
         is_first,
         is_variant,

@@ -111,7 +111,7 @@ fn answer(
     let mut sentence = match change {
         Some(change) => format!("The result is the same, but in the replay {change}."),
         None => {
-            with_reason("The result is the same.", replayed, replayed.premise.request.as_slice())
+            with_reason("The result is the same.", replayed, replayed.what_if.request.as_slice())
         }
     };
     if let ReplayVerdict::Differs(first) = *verdict
@@ -187,7 +187,7 @@ fn step(replayed: &Replayed, index: usize, difference: &Option<Difference>) -> S
 
 fn note(replayed: &Replayed, shown: Option<RequestId>) -> Option<String> {
     // The replay's script has the options that are left after a lower N.
-    let exception = replayed.premise.exception(replayed.runs[1].get().script(), shown);
+    let exception = replayed.what_if.exception(replayed.runs[1].get().script(), shown);
     let values = replayed.has_stale_values().then(|| VALUES_STAY.to_string());
     [exception, values].into_iter().flatten().reduce(|first, second| format!("{first} {second}"))
 }

@@ -49,7 +49,7 @@ pub struct RingData {
     /// For whom All keys and Gossip are drawn.
     pub viewer: Viewer,
     /// The node whose view is shown. Without one, the actual state is shown.
-    pub eyes: Option<NodeId>,
+    pub viewed_node: Option<NodeId>,
     /// The quorums that an explanation outlines.
     pub quorums: Option<Quorums>,
     /// The request that an explanation draws, without other requests, keys and clients.
@@ -171,7 +171,7 @@ impl RingData {
             is_typed: selection.is_typed,
             pick: selection.pick.clone(),
             viewer: selection.viewer(),
-            eyes: selection.eyes,
+            viewed_node: selection.viewed_node,
             quorums: None,
             explained: None,
             has_shortcuts: true,
@@ -268,7 +268,7 @@ impl RingData {
             && self.focus == other.focus
             && self.pick == other.pick
             && self.viewer == other.viewer
-            && self.eyes == other.eyes
+            && self.viewed_node == other.viewed_node
             && self.quorums == other.quorums
             && self.explained == other.explained
             && self.has_shortcuts == other.has_shortcuts
@@ -328,7 +328,7 @@ impl RingData {
             is_brief: self.is_brief,
             are_requests_failing: self.are_requests_failing(),
             is_asking: self.is_asking,
-            eyes: self.eyes,
+            viewed_node: self.viewed_node,
             focus,
             pick,
             trail: Some(trail),

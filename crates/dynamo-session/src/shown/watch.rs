@@ -16,7 +16,7 @@ use crate::trace::shared::SharedRun;
 struct Inputs {
     run: SharedRun,
     events: usize,
-    rest: Option<Moment>,
+    next_turn: Option<Moment>,
     focus: Option<Key>,
     client: Option<ClientId>,
     is_playing: bool,
@@ -52,7 +52,7 @@ impl Watch {
         let inputs = Inputs {
             run: run.clone(),
             events: run.events_at(now),
-            rest: session.rest().map(|rest| rest.moment),
+            next_turn: session.next_turn().map(|next_turn| next_turn.moment),
             focus: session.selection.focus.clone(),
             client: session.selection.client,
             is_playing: session.player.is_playing(),
@@ -62,8 +62,9 @@ impl Watch {
         };
         if self.inputs.as_ref() != Some(&inputs) {
             self.follow_damage(session, on_screen, &inputs);
-            let (run, in_turn) =
-                session.rest().map_or((run, on_screen), |rest| (&rest.document.run, rest.view()));
+            let (run, in_turn) = session
+                .next_turn()
+                .map_or((run, on_screen), |next_turn| (&next_turn.document.run, next_turn.view()));
             let Inputs { is_playing, is_lagging, has_shortcuts, .. } = inputs;
             let situation =
                 Situation { run, in_turn, on_screen, is_playing, is_lagging, has_shortcuts };

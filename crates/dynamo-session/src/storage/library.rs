@@ -13,7 +13,7 @@ use std::collections::BTreeMap;
 use itertools::Itertools;
 
 pub(crate) use entry::{Content, Revision, revision};
-pub use entry::{DocumentKind, Entry};
+pub use entry::{DocumentKind, StoredDocument};
 pub(crate) use import::old_id;
 pub(crate) use summary::is_untouched;
 
@@ -80,7 +80,7 @@ pub struct Listed {
     /// The ID of the document.
     pub id: String,
     /// Its entry.
-    pub entry: Entry,
+    pub entry: StoredDocument,
     /// Where it is.
     pub status: DocumentStatus,
 }
@@ -89,7 +89,7 @@ pub struct Listed {
 pub struct Library {
     pub(crate) storage: Box<dyn Storage>,
     /// Entries that the browser has refused, each with the stored version that it follows.
-    unstored: Vec<(Version, Entry)>,
+    unstored: Vec<(Version, StoredDocument)>,
     deleted: Vec<removal::Deleted>,
     /// Keeps the IDs of two tabs apart.
     nonce: u32,
@@ -112,7 +112,7 @@ fn belongs_to(key: &str, id: &str) -> bool {
 }
 
 /// The key whose value is the ID of the last document that was given this entry's name.
-fn holder_key(entry: &Entry) -> String {
+fn holder_key(entry: &StoredDocument) -> String {
     format!("named.{}", revision(&entry.name()))
 }
 
@@ -125,7 +125,7 @@ impl Library {
             let text = library.storage.read(Scope::Tab, &name(id)).unwrap_or_default();
             let (base, entry) = text.split_once('\n').unwrap_or(("", &text));
             let base = Version { id: id.into(), revision: base.parse().unwrap_or(0) };
-            library.unstored.push((base, Entry::parse(entry)));
+            library.unstored.push((base, StoredDocument::parse(entry)));
         }
         library.retry();
         library
@@ -136,9 +136,9 @@ impl Library {
         self.storage.read(Scope::Browser, &name(id)).is_some()
     }
 
-    fn stored(&self, id: &str) -> Option<Entry> {
+    fn stored(&self, id: &str) -> Option<StoredDocument> {
         let text = self.storage.read(Scope::Browser, &name(id));
-        text.map(|text| Entry::parse(&text)).or_else(|| self.original(id))
+        text.map(|text| StoredDocument::parse(&text)).or_else(|| self.original(id))
     }
 
     /// A stored text. One about a document that has yet to be imported comes from its old key.
@@ -152,7 +152,7 @@ impl Library {
     }
 
     /// The latest entry of a document.
-    pub fn get(&self, id: &str) -> Option<Entry> {
+    pub fn get(&self, id: &str) -> Option<StoredDocument> {
         let unstored = self.unstored.iter().find(|it| it.0.id == id);
         unstored.map(|it| it.1.clone()).or_else(|| self.stored(id))
     }
@@ -200,7 +200,7 @@ impl Library {
 
     /// Stores a change, or a new document. If the document is no longer at the version that the
     /// change started from, both are kept, and the result has a new ID.
-    pub fn write(&mut self, base: Option<&Version>, mut entry: Entry) -> Version {
+    pub fn write(&mut self, base: Option<&Version>, mut entry: StoredDocument) -> Version {
         let mut base = base.cloned().unwrap_or_else(|| Version { id: self.new_id(), revision: 0 });
         let old = self.get(&base.id);
         if let Some(old) = old.as_ref().filter(|it| it.title == entry.title) {
@@ -228,7 +228,7 @@ impl Library {
 
     /// Numbers a remark if another document has that name: "your copy 2". Each such name is stored
     /// with its last holder, so that a click need not read all documents.
-    fn number(&self, id: &str, entry: &mut Entry) {
+    fn number(&self, id: &str, entry: &mut StoredDocument) {
         let remark = entry.remark.clone();
         for number in 2_u32.. {
             let key = holder_key(entry);
@@ -242,7 +242,7 @@ impl Library {
     }
 
     /// The only writer of entries. It replaces no revision but that of `base`.
-    fn put(&mut self, mut base: Version, mut entry: Entry) -> Version {
+    fn put(&mut self, mut base: Version, mut entry: StoredDocument) -> Version {
         if self
             .stored(&base.id)
             .is_some_and(|it| ![base.revision, entry.revision].contains(&it.revision))

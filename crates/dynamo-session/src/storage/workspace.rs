@@ -31,7 +31,7 @@ use crate::session::{Action, Author, Navigate, Select, Session, Stored, Unstored
 use crate::storage::embedded::EmbeddedRun;
 use crate::storage::homework::Homework;
 use crate::storage::library::{
-    Content, DocumentKind, DocumentStatus, Entry, Library, Scope, Version, is_untouched,
+    Content, DocumentKind, DocumentStatus, Library, Scope, StoredDocument, Version, is_untouched,
 };
 use draft::Draft;
 use earlier_copy::EarlierCopies;
@@ -148,7 +148,7 @@ impl Workspace {
     /// Handles the part of an action that concerns the library. True if nothing is left for the session.
     pub fn intercept(&mut self, session: &Session, action: &Action) -> bool {
         match (action, &mut self.warning) {
-            (Action::Quiet(number), Some(warning)) => {
+            (Action::DismissNotice(number), Some(warning)) => {
                 warning.notice.take_if(|notice| notice.number == *number);
             }
             (Action::ForgetResults, _) => {
@@ -229,7 +229,7 @@ impl Workspace {
                 }
             }
             (binding, _) => {
-                let mut entry = Entry::of(&session);
+                let mut entry = StoredDocument::of(&session);
                 let is_copy = binding.is_none() && entry.kind == DocumentKind::Copy;
                 let titles =
                     [before.tree.trunk().title(), before.study().map(|it| &*it.lesson.title)];
@@ -268,7 +268,12 @@ impl Workspace {
         self.library.storage.write(Scope::Tab, OPEN, &format!("{} {open}", session.is_own()));
     }
 
-    fn store(&mut self, mut session: Session, base: Option<Version>, entry: Entry) -> Session {
+    fn store(
+        &mut self,
+        mut session: Session,
+        base: Option<Version>,
+        entry: StoredDocument,
+    ) -> Session {
         let is_kept = entry.is_kept;
         let version = self.library.write(base.as_ref(), entry);
         if self.library.is_unstored(&version.id) {
@@ -364,7 +369,7 @@ impl Workspace {
 }
 
 /// The action that shows an entry's file, without opening it for editing.
-fn showing(entry: &Entry) -> Result<Action, String> {
+fn showing(entry: &StoredDocument) -> Result<Action, String> {
     Ok(Action::Navigate(match entry.content()? {
         Content::Run(saved) => Navigate::Open(saved),
         Content::Lesson(lesson) => {
@@ -381,7 +386,7 @@ fn is_new_cluster(session: &Session) -> bool {
 }
 
 /// The notice for a new cluster, where the user may have expected this document.
-fn pointing_to(entry: &Entry) -> Action {
+fn pointing_to(entry: &StoredDocument) -> Action {
     Action::Say(format!("This is a new cluster. “{}” is under Tools, Your work.", entry.name()))
 }
 

@@ -52,7 +52,7 @@ impl Kind {
             | Action::Say(_)
             | Action::Fail(_)
             | Action::Warn(_)
-            | Action::Quiet(_) => Kind::View,
+            | Action::DismissNotice(_) => Kind::View,
 
             Action::Clock(_) => Kind::Frame,
 

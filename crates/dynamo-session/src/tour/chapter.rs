@@ -23,7 +23,7 @@ pub enum Chapter {
 }
 
 /// All that is fixed about a chapter. Its steps are in `suggestion.rs`.
-pub struct Row {
+pub struct ChapterSpec {
     chapter: Chapter,
     /// Its name in links.
     pub name: &'static str,
@@ -41,8 +41,8 @@ pub struct Row {
     pub setup: fn() -> Setup,
 }
 
-static ROWS: [Row; 6] = [
-    Row {
+static ROWS: [ChapterSpec; 6] = [
+    ChapterSpec {
         chapter: Chapter::Handoff,
         name: "handoff",
         titles: &["Chapter 1: Hinted handoff"],
@@ -56,7 +56,7 @@ static ROWS: [Row; 6] = [
         mode: Mode::Key,
         setup: tour_cluster,
     },
-    Row {
+    ChapterSpec {
         chapter: Chapter::Quorums,
         name: "quorums",
         titles: &["Chapter 2: Quorums"],
@@ -66,7 +66,7 @@ static ROWS: [Row; 6] = [
         mode: Mode::Key,
         setup: tour_cluster,
     },
-    Row {
+    ChapterSpec {
         chapter: Chapter::Conflicts,
         name: "conflicts",
         titles: &["Chapter 3: Conflicts", "Chapter 2: Conflicts"],
@@ -81,7 +81,7 @@ static ROWS: [Row; 6] = [
         mode: Mode::Key,
         setup: tour_cluster,
     },
-    Row {
+    ChapterSpec {
         chapter: Chapter::Repair,
         name: "repair",
         titles: &["Chapter 4: Repair", "Chapter 3: Repair"],
@@ -95,7 +95,7 @@ static ROWS: [Row; 6] = [
         mode: Mode::Key,
         setup: tour_cluster,
     },
-    Row {
+    ChapterSpec {
         chapter: Chapter::Scaling,
         name: "scaling",
         titles: &["Chapter 5: Scaling", "Chapter 4: Scaling"],
@@ -105,7 +105,7 @@ static ROWS: [Row; 6] = [
         mode: Mode::Keys,
         setup: unreplicated,
     },
-    Row {
+    ChapterSpec {
         chapter: Chapter::Gossip,
         name: "gossip",
         titles: &["Chapter 6: Gossip", "Chapter 5: Gossip"],
@@ -124,7 +124,7 @@ impl Chapter {
     }
 
     /// What is fixed about it.
-    pub fn row(self) -> &'static Row {
+    pub fn row(self) -> &'static ChapterSpec {
         &ROWS[self as usize]
     }
 
@@ -154,7 +154,7 @@ impl Chapter {
     }
 
     /// The lessons on its subject.
-    pub fn lessons(self) -> Vec<dynamo_lessons::Entry> {
+    pub fn lessons(self) -> Vec<dynamo_lessons::SyllabusEntry> {
         let all = dynamo_lessons::syllabus().into_iter().flat_map(|it| it.lessons);
         all.filter(|it| self.row().lessons.contains(&it.name.as_str())).collect()
     }

@@ -12,7 +12,7 @@ use dynamo_analysis::overview::Mode;
 use dynamo_lessons::Tab;
 use dynamo_sim::{Script, Time};
 
-use crate::selection::look::Look;
+use crate::selection::arrangement::Arrangement;
 
 const REPLAY_ORIGINAL: &str = "Replay the original";
 
@@ -51,7 +51,7 @@ pub(crate) const MERKLE_REPAIR: Example = Example {
     script: include_str!("examples/merkle-repair.txt"),
     // It starts after the workload has written the keys.
     staging: Some(Staging {
-        look: ONE_KEY.look.with(Tab::Merkle).enlarged(),
+        arrangement: ONE_KEY.arrangement.with(Tab::Merkle).enlarged(),
         start: Time(1_900_000),
         ..ONE_KEY
     }),
@@ -76,7 +76,7 @@ pub const RUNS: [Example; 21] = [
     famous!("the-node-that-forgot", "a-coordinator-that-lost-its-disk-never-reuses-a-dot"),
     famous!("figure-2", "figure-2-a-key-between-a-and-b-is-stored-on-b-c-and-d"),
     famous!("figure-3", "figure-3-version-evolution-of-an-object")
-        .staged(Staging { look: ONE_KEY.look.with(Tab::Versions), ..ONE_KEY }),
+        .staged(Staging { arrangement: ONE_KEY.arrangement.with(Tab::Versions), ..ONE_KEY }),
     famous!("a-newcomer-moves-in", "figure-2-a-node-joins-and-three-nodes-give-it-their-ranges")
         .staged(ALL_KEYS),
     famous!(
@@ -181,13 +181,14 @@ pub struct Staging {
     /// The setting of a second run beside it, as `compare=` names it.
     pub variant: Option<&'static str>,
     /// How it is shown at first.
-    pub look: Look,
+    pub arrangement: Arrangement,
     /// The time at which it opens.
     pub start: Time,
 }
 
-const ONE_KEY: Staging = Staging { variant: None, look: Look::of(Mode::Key), start: Time::ZERO };
-const ALL_KEYS: Staging = Staging { look: Look::of(Mode::Keys), ..ONE_KEY };
+const ONE_KEY: Staging =
+    Staging { variant: None, arrangement: Arrangement::of(Mode::Key), start: Time::ZERO };
+const ALL_KEYS: Staging = Staging { arrangement: Arrangement::of(Mode::Keys), ..ONE_KEY };
 
 /// The run with this name.
 pub(crate) fn named(name: &str) -> Option<Example> {

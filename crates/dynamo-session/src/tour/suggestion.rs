@@ -20,7 +20,7 @@ mod facts;
 mod quorums;
 
 use dynamo_analysis::overview::Mode;
-use dynamo_core::knob::Knob;
+use dynamo_core::node_setting::NodeSetting;
 use dynamo_core::{ClientId, Key, NodeId, RequestId, Strictness, Value};
 use dynamo_explain::steps::versions;
 use dynamo_lessons::Tab;
@@ -34,7 +34,7 @@ use crate::commands::presets::Preset;
 use crate::commands::presets::partition::CLIENTS;
 use crate::commands::proposal;
 use crate::merge::unmerged;
-use crate::selection::look::Look;
+use crate::selection::arrangement::Arrangement;
 use crate::tour::chapter::Chapter;
 use crate::tour::prediction::Prediction;
 use crate::trace::shared::SharedRun;
@@ -157,15 +157,17 @@ impl Suggestion {
     }
 
     /// How it is shown, given how the step before it was.
-    pub fn look(&self, before: Look) -> Look {
+    pub fn arrangement(&self, before: Arrangement) -> Arrangement {
         // The later chapters make sense in their own mode only.
         let mode =
             Some(self.chapter.row().mode).filter(|it| *it != Mode::Key).unwrap_or(before.mode);
-        let same = Look { mode, view: before.view.map(|it| it.in_mode(mode)), ..before };
+        let same = Arrangement { mode, view: before.view.map(|it| it.in_mode(mode)), ..before };
         match self.mechanism {
-            Some(Mechanism::Summary) => Look::of(Mode::Key),
+            Some(Mechanism::Summary) => Arrangement::of(Mode::Key),
             Some(Mechanism::Siblings) => same.with(Tab::Versions),
-            _ if self.step == TourStep::Timestamps || self.step.ends_chapter() => Look::of(mode),
+            _ if self.step == TourStep::Timestamps || self.step.ends_chapter() => {
+                Arrangement::of(mode)
+            }
             _ => same,
         }
     }
@@ -316,7 +318,7 @@ fn recover(
         return step;
     }
     if facts.view.settings.config.exchange_every.is_some() {
-        let off = Command::Set(Setting::Knob(Knob::ExchangeEvery(None)));
+        let off = Command::Set(Setting::NodeSetting(NodeSetting::ExchangeEvery(None)));
         return Suggestion::new(
             "turn off anti-entropy",
             "Can hints repair the replica on their own?",

@@ -13,7 +13,7 @@ use dynamo_explain::phrases::Names;
 use dynamo_explain::steps::Steps;
 use dynamo_sim::history::admission::Admission;
 use dynamo_sim::trace::{DiskFault, Ended, EventId, Record, Trace};
-use dynamo_sim::transcript::{self, DotNames, Row, RowFilter};
+use dynamo_sim::transcript::{self, DotNames, RowFilter, TranscriptRow};
 use dynamo_sim::{Command, Moment, Run, Time, TraceEvent};
 use itertools::Itertools;
 
@@ -81,16 +81,16 @@ pub struct RunIndex {
 #[derive(Clone, Debug, PartialEq)]
 pub struct LogRow {
     /// Its text.
-    pub row: Row,
+    pub row: TranscriptRow,
     /// What a click on it selects.
     pub pick: Option<Pick>,
     /// Its style.
-    pub look: Look,
+    pub style: RowStyle,
 }
 
 /// The style of a log row.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Look {
+pub enum RowStyle {
     /// A command of the script.
     Act,
     /// A client's operation begins.
@@ -299,14 +299,14 @@ impl RunIndex {
     pub fn row(&self, trace: &Trace, id: EventId) -> Option<LogRow> {
         let record = trace.get(id).filter(|_| self.has_row(id))?;
         let row = transcript::row(trace, &self.names, id)?;
-        Some(LogRow { row, pick: pick(id, record), look: look(&record.event) })
+        Some(LogRow { row, pick: pick(id, record), style: style(&record.event) })
     }
 
     /// Whether a row is about a key. Commands that concern no single key belong to every key.
     pub fn concerns(&self, trace: &Trace, id: EventId, key: &Key) -> bool {
         let Some(record) = trace.get(id) else { return false };
         let about = Reader { trace, index: self }.key(record);
-        about.map_or(look(&record.event) == Look::Act, |about| about == *key)
+        about.map_or(style(&record.event) == RowStyle::Act, |about| about == *key)
     }
 
     /// How many moments have been told at a moment since the script's last line took effect.
@@ -392,24 +392,24 @@ fn command_pick(command: &Command) -> Option<Pick> {
     }
 }
 
-fn look(event: &TraceEvent) -> Look {
+fn style(event: &TraceEvent) -> RowStyle {
     match event {
-        TraceEvent::CommandApplied { .. } => Look::Act,
-        TraceEvent::OperationStarted(_) | TraceEvent::OperationRetried { .. } => Look::Begin,
+        TraceEvent::CommandApplied { .. } => RowStyle::Act,
+        TraceEvent::OperationStarted(_) | TraceEvent::OperationRetried { .. } => RowStyle::Begin,
         TraceEvent::OperationEnded { ended, .. } => match ended {
-            Ended::Stored | Ended::Found { .. } => Look::Good,
-            Ended::Failed(_) => Look::Bad,
-            Ended::Unknown(_) => Look::Unknown,
+            Ended::Stored | Ended::Found { .. } => RowStyle::Good,
+            Ended::Failed(_) => RowStyle::Bad,
+            Ended::Unknown(_) => RowStyle::Unknown,
         },
         TraceEvent::CommandRefused { .. }
         | TraceEvent::NodeCrashed { .. }
-        | TraceEvent::DiskChanged { .. } => Look::Bad,
-        TraceEvent::NodeStarted { .. } => Look::Good,
+        | TraceEvent::DiskChanged { .. } => RowStyle::Bad,
+        TraceEvent::NodeStarted { .. } => RowStyle::Good,
         TraceEvent::Noted { fact, .. } | TraceEvent::ClientNoted { fact, .. } => {
-            if fact.is_setback() { Look::Bad } else { Look::Decision }
+            if fact.is_setback() { RowStyle::Bad } else { RowStyle::Decision }
         }
-        TraceEvent::DiskCompleted { .. } | TraceEvent::DiskRecovered { .. } => Look::Disk,
-        _ => Look::Message,
+        TraceEvent::DiskCompleted { .. } | TraceEvent::DiskRecovered { .. } => RowStyle::Disk,
+        _ => RowStyle::Message,
     }
 }
 

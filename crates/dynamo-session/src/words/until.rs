@@ -4,7 +4,7 @@ use dynamo_explain::phrases::text::instant;
 use dynamo_explain::phrases::until::until;
 use dynamo_sim::Time;
 use dynamo_sim::trace::Condition;
-use dynamo_sim::transcript::Row;
+use dynamo_sim::transcript::TranscriptRow;
 
 /// Says that the event must involve this node.
 pub fn with_node(node: impl std::fmt::Display) -> String {
@@ -23,7 +23,7 @@ pub fn searching(known: Time, bound: Time) -> String {
 }
 
 /// Says that the event has happened.
-pub(crate) fn reached(condition: &Condition, at: Time, row: Option<&Row>) -> String {
+pub(crate) fn reached(condition: &Condition, at: Time, row: Option<&TranscriptRow>) -> String {
     let event = row.map(|row| format!(" ({} {})", super::who(&row.who), row.what));
     format!(
         "{at}: {condition}{event}.",

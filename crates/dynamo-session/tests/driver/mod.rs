@@ -125,7 +125,7 @@ pub fn view(session: &Session) -> View {
 
 /// The cluster from which the controls take their targets.
 pub fn view_in_turn(session: &Session) -> View {
-    session.rest().map_or_else(|| view(session), |rest| View::clone(rest.view()))
+    session.next_turn().map_or_else(|| view(session), |rest| View::clone(rest.view()))
 }
 
 /// The milliseconds between the clicks of three users who do not wait for results.
@@ -168,13 +168,13 @@ pub fn shown(session: &Session, moment: Moment) -> Shown {
         pick: None,
         client: None,
         entered: session.selection.entered,
-        eyes: None,
+        viewed_node: None,
         merging: None,
         why: None,
         comparison: None,
         report: None,
         step_view: Rc::default(),
-        rest: session.rest().cloned(),
+        next_turn: session.next_turn().cloned(),
         status: None,
     }
 }

@@ -1,6 +1,6 @@
 //! A page in a model of a browser, with the real store and the real history.
 
-use dynamo_session::address::entries::{Browser, Entry};
+use dynamo_session::address::entries::{Browser, HistoryEntry};
 use dynamo_session::address::history::{History, Window};
 use dynamo_session::address::location::{Location, Placement};
 use dynamo_session::address::repair::Repaired;
@@ -14,7 +14,7 @@ use crate::integration::work::browser::{Fake, Tab};
 /// The entries of a tab, each with its hash.
 #[derive(Clone)]
 pub struct Entries {
-    all: Vec<(String, Option<Entry>)>,
+    all: Vec<(String, Option<HistoryEntry>)>,
     current: usize,
     hash: Option<String>,
     /// Whether the page has gone back, and has not been told of its arrival.
@@ -26,7 +26,7 @@ impl Entries {
         &self.all[self.current].0
     }
 
-    fn add(&mut self, hash: String, entry: Option<Entry>) {
+    fn add(&mut self, hash: String, entry: Option<HistoryEntry>) {
         self.current += 1;
         self.all.truncate(self.current);
         self.all.push((hash, entry));
@@ -38,15 +38,15 @@ impl Entries {
 }
 
 impl Browser for Entries {
-    fn entry(&self) -> Option<Entry> {
+    fn entry(&self) -> Option<HistoryEntry> {
         self.all[self.current].1.clone()
     }
 
-    fn push(&mut self, entry: &Entry) {
+    fn push(&mut self, entry: &HistoryEntry) {
         self.add(self.next_hash(), Some(entry.clone()));
     }
 
-    fn replace(&mut self, entry: &Entry) {
+    fn replace(&mut self, entry: &HistoryEntry) {
         self.all[self.current] = (self.next_hash(), Some(entry.clone()));
     }
 

@@ -1,7 +1,7 @@
 //! The entries of the history, in a model of a browser.
 
 use dynamo_analysis::causality::Question;
-use dynamo_session::address::entries::{Browser, Entries, Entry, Place};
+use dynamo_session::address::entries::{Browser, Entries, HistoryEntry, Place};
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::merge::unmerged;
 use dynamo_session::selection::tool::Tool;
@@ -20,11 +20,11 @@ struct History {
 }
 
 impl Browser for History {
-    fn entry(&self) -> Option<Entry> {
-        Entry::parse(&self.states[self.current])
+    fn entry(&self) -> Option<HistoryEntry> {
+        HistoryEntry::parse(&self.states[self.current])
     }
 
-    fn push(&mut self, entry: &Entry) {
+    fn push(&mut self, entry: &HistoryEntry) {
         assert_eq!(self.destination, None, "a push on the way back");
         if !self.refuses_pushes {
             self.current += 1;
@@ -33,7 +33,7 @@ impl Browser for History {
         }
     }
 
-    fn replace(&mut self, entry: &Entry) {
+    fn replace(&mut self, entry: &HistoryEntry) {
         assert_eq!(self.destination, None, "a write on the way back");
         self.states[self.current] = entry.to_string();
     }
@@ -58,7 +58,7 @@ impl Page {
     fn load(session: Session) -> Page {
         let states = vec![String::new()];
         let history = History { states, current: 0, destination: None, refuses_pushes: false };
-        let entries = Entries::at(Entry::of(place(1)));
+        let entries = Entries::at(HistoryEntry::of(place(1)));
         let mut page = Page { session: session.clone(), entries, history };
         page.show(session);
         page
@@ -152,7 +152,7 @@ fn after_an_ignored_step_back_the_next_layer_gets_its_entry() {
     assert_eq!(page.history.current, 2);
     page.go(-1);
     assert_eq!(page.session.layers(), []);
-    assert_eq!(page.history.entry(), Some(Entry::of(place(2))));
+    assert_eq!(page.history.entry(), Some(HistoryEntry::of(place(2))));
 }
 
 #[test]
@@ -198,6 +198,6 @@ fn another_place_takes_the_entry_of_menu_but_not_that_of_a_tool() {
         page.entries.move_to(place(2));
         page.render(page.session.reduce(Select::Tool(Some(Tool::Laboratory))));
         assert_eq!(page.history.current, expected);
-        assert_eq!(page.history.entry(), Some(Entry::of(place(2))));
+        assert_eq!(page.history.entry(), Some(HistoryEntry::of(place(2))));
     }
 }

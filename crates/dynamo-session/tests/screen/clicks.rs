@@ -67,7 +67,7 @@ fn action(session: &Session, dice: &mut Dice) -> Option<Action> {
         8 | 9 if is_open => {
             let (_, request) = any(dice, results(session))?;
             let row = any(dice, menu(&session.document.run, request))?;
-            Replaying::Open(any(dice, row.choices)?.premise).into()
+            Replaying::Open(any(dice, row.choices)?.what_if).into()
         }
         10 => Select::Close.into(),
         11 => Select::Pick(Some(Pick::Node(node))).into(),

@@ -21,8 +21,8 @@ fn asking_why(session: &Session) -> Session {
 /// A put that the reader sees without the crash before it.
 fn without_crash() -> Session {
     let why = asking_why(&clicked(&["crash n3", "c1 put basket milk"]));
-    let premise = WhatIf::without(vec![0], Some(results(&why)[0].1));
-    let replay = why.reduce(Replaying::Open(premise)).reduce(Replaying::Simulate);
+    let what_if = WhatIf::without(vec![0], Some(results(&why)[0].1));
+    let replay = why.reduce(Replaying::Open(what_if)).reduce(Replaying::Simulate);
     assert_eq!(replay.layers(), [Layer::Why, Layer::Replay]);
     replay
 }
@@ -100,8 +100,8 @@ fn no_option_opens_a_layer_in_a_lesson_or_an_embed_or_a_replay_under_traffic() {
     );
 
     let busy = traffic("clients=1 rate=5 keys=2", 1);
-    let premise = WhatIf::new(vec![("n", "2".into())]);
-    let other = clicked(&["c1 get basket"]).reduce(Replaying::Open(premise));
+    let what_if = WhatIf::new(vec![("n", "2".into())]);
+    let other = clicked(&["c1 get basket"]).reduce(Replaying::Open(what_if));
     let forged = followed(&format!("{}{}&tool=log", link(&busy), Screen::of(&other)));
     assert_eq!((forged.layers(), script(&forged)), (vec![], script(&busy)));
     assert!(notice(&forged).contains("“replay”"), "{}", notice(&forged));

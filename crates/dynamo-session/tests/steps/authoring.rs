@@ -6,7 +6,7 @@ use dynamo_session::commands::presets::Preset;
 use dynamo_session::course::outline::{Choice, Outline, StepRole};
 use dynamo_session::course::study::Reader;
 use dynamo_session::files::opening;
-use dynamo_session::selection::look::Look;
+use dynamo_session::selection::arrangement::Arrangement;
 use dynamo_session::session::{Action, Navigate, Playback, Session};
 use dynamo_sim::randomness::Seed;
 
@@ -54,8 +54,8 @@ fn week() -> Session {
     let session = asked(&session, 2, StepRole::Predict, "Does it wait?");
     let session = asked(&captioned(&session, 3, "Down."), 5, StepRole::Exercise, "Store a hint.");
     let session = captioned(&session.with_outline(&|it| it.begin(5, 3), false), 5, "n4 has it.");
-    let look = Look::of(Mode::Key).with(Tab::Replicas);
-    let session = session.with_outline(&|it| it.items[7].look = look, false);
+    let arrangement = Arrangement::of(Mode::Key).with(Tab::Replicas);
+    let session = session.with_outline(&|it| it.items[7].arrangement = arrangement, false);
     asked(&session, 9, StepRole::Exercise, "Make a put fail.")
 }
 

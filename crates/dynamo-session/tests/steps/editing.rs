@@ -54,7 +54,7 @@ fn links_and_files_keep_the_caption_mode_and_view_of_any_step() {
         after(&session.reduce(Select::Mode(Mode::Keys)), Action::InTurn(UserInput::AddKeys(4)));
     assert_eq!(labels(&session)[4..], ["handoff", "4 puts"]);
     let edited = captioned(&session.reduce(Playback::GoTo(4)), 4, "[hint] Home.")
-        .with_outline(&|it| it.items[4].look.view = Some(Tab::Replicas), false);
+        .with_outline(&|it| it.items[4].arrangement.view = Some(Tab::Replicas), false);
     let link = Link::read(&edited.link().fragment().unwrap()).unwrap().unwrap();
     for mut it in
         [Session::default().reduce(Navigate::OpenLink(Box::new(link))), opened(&edited.text())]

@@ -3,13 +3,13 @@
 use std::collections::BTreeSet;
 
 use dynamo_session::course::outline::Outline;
-use dynamo_session::selection::look::Look;
+use dynamo_session::selection::arrangement::Arrangement;
 use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::history::Saved;
 use dynamo_testkit::released::samples;
 
 fn markdown(run: &SharedRun) -> String {
-    Outline::of(run, Look::default()).markdown(run)
+    Outline::of(run, Arrangement::default()).markdown(run)
 }
 
 /// Students' results are stored under a hash of the text, so it must not change by one byte.

@@ -79,15 +79,15 @@ impl Asked {
         self.session.find_fault_replays(&self.question, self.answer.faults())
     }
 
-    fn replay(&self, premise: &WhatIf) -> Session {
-        self.session.reduce(Replaying::Open(premise.clone())).reduce(Replaying::Simulate)
+    fn replay(&self, what_if: &WhatIf) -> Session {
+        self.session.reduce(Replaying::Open(what_if.clone())).reduce(Replaying::Simulate)
     }
 
     fn with_setting(&self, clause: &str) -> Comparison {
         let run = &self.session.document.run;
         let rows = menu(run, asked::request(run, &self.question).expect("a request"));
         let choice = rows.into_iter().flat_map(|row| row.choices).find(|it| it.clause == clause);
-        Comparison::of(&self.replay(&choice.expect(clause).premise)).expect("a replay")
+        Comparison::of(&self.replay(&choice.expect(clause).what_if)).expect("a replay")
     }
 }
 
@@ -232,7 +232,7 @@ fn the_opening_has_the_cause_and_what_if_leaves_it_out() {
             differences.push(format!("({lines:?}, {:?}, &{offered:?}),", asked.opening()));
         }
         for offer in &offers {
-            let replay = asked.replay(&offer.premise);
+            let replay = asked.replay(&offer.what_if);
             let sentence = Comparison::of(&replay).expect("a replay").sentence;
             assert!(!sentence.contains("refused"), "{lines}: {sentence}");
             assert_eq!(script(&replay), script(&asked.session));
@@ -247,7 +247,7 @@ fn a_replay_leaves_out_one_outage_with_its_restart_and_keeps_the_entry_nodes() {
         Asked::of("mode=strict w=3 / crash n3 / restart n3 / crash n3 / put basket a / restart n3");
     let [offer] = &asked.offers()[..] else { panic!("one offer") };
     assert_says(&offer.clause, "n3 had not crashed at ");
-    let adopted = asked.replay(&offer.premise).reduce(Replaying::Adopt);
+    let adopted = asked.replay(&offer.what_if).reduce(Replaying::Adopt);
     let text = script(&adopted);
     assert_eq!([text.matches("crash n3").count(), text.matches("restart n3").count()], [1, 1]);
     let entry = view(&asked.session).requests.values().next().and_then(|put| put.started.via);

@@ -88,8 +88,8 @@ fn course(run: &SharedRun, id: RequestId) -> Option<Course> {
 
 /// The course of a request without the faults of some lines.
 fn course_without(session: &Session, lines: Vec<usize>, id: RequestId) -> Option<Course> {
-    let premise = WhatIf::without(lines, Some(id));
-    let open = session.reduce(Replaying::Open(premise)).reduce(Replaying::Simulate);
+    let what_if = WhatIf::without(lines, Some(id));
+    let open = session.reduce(Replaying::Open(what_if)).reduce(Replaying::Simulate);
     let (replayed, _) = open.replay().and_then(|open| open.result.as_ref()).expect("a replay");
     let [own, replay] = replayed.runs.each_ref().map(end_of);
     let entry = |view: &View| view.requests.get(&id).map(|request| request.started.via);

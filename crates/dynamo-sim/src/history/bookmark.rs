@@ -19,7 +19,7 @@ pub struct Bookmark {
     /// further names, and selects nothing if it does not know one.
     pub pick: Option<PickName>,
     /// The node whose view of the others is shown; without one, the real state is.
-    pub eyes: Option<NodeId>,
+    pub viewed_node: Option<NodeId>,
 }
 
 /// The name of a selection: letters, digits, dots and dashes.

@@ -72,7 +72,7 @@ impl Link {
         let text = Script { lines, ..self.script.without_comments() }.to_string();
         let packed = pack(&text);
         let mut fragment = format!("run={VERSION}.{packed}");
-        if let Some(Bookmark { moment, key, pick, eyes }) = &self.bookmark {
+        if let Some(Bookmark { moment, key, pick, viewed_node }) = &self.bookmark {
             fragment.push_str(&format!("&t={moment}"));
             if let Some(key) = key {
                 fragment.push_str(&format!("&key={}", URL_SAFE_NO_PAD.encode(key.as_str())));
@@ -80,8 +80,8 @@ impl Link {
             if let Some(pick) = pick {
                 fragment.push_str(&format!("&pick={}", pick.as_str()));
             }
-            if let Some(eyes) = eyes {
-                fragment.push_str(&format!("&eyes={eyes}"));
+            if let Some(viewed_node) = viewed_node {
+                fragment.push_str(&format!("&eyes={viewed_node}"));
             }
         }
         if let Some(recorded) = &self.recorded {
@@ -137,7 +137,8 @@ impl Link {
                 bookmark.get_or_insert_default().pick = Some(PickName::new(text).ok_or("pick")?);
             }
             "eyes" => {
-                bookmark.get_or_insert_default().eyes = Some(node(text).ok_or("eyes (a node)")?);
+                bookmark.get_or_insert_default().viewed_node =
+                    Some(node(text).ok_or("eyes (a node)")?);
             }
             "by" => self.recorded = Some(text.parse().map_err(|()| "by (recording information)")?),
             // The page reads the other parts.
@@ -198,7 +199,7 @@ mod tests {
                 moment: Moment { time: crate::Time(100_001), after: 3 },
                 key: Some(Key::new("ключ &=#").unwrap()),
                 pick: PickName::new("n3"),
-                eyes: Some(dynamo_core::NodeId(2)),
+                viewed_node: Some(dynamo_core::NodeId(2)),
             }),
             recorded: Some(Recorded::of(&run)),
         }

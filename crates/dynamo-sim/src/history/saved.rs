@@ -98,7 +98,7 @@ impl Saved {
                 writeln!(f, "{}", self.tree.trunk().setup.print_line(line))?;
             }
         }
-        if let Some(Bookmark { moment, key, pick, eyes }) = &self.bookmark {
+        if let Some(Bookmark { moment, key, pick, viewed_node }) = &self.bookmark {
             write!(f, "show at {moment}{}", Of(self.tree.branch(self.shown)))?;
             if let Some(key) = key {
                 write!(f, " key={}", Word(key.as_str()))?;
@@ -106,8 +106,8 @@ impl Saved {
             if let Some(pick) = pick {
                 write!(f, " pick={}", pick.as_str())?;
             }
-            if let Some(eyes) = eyes {
-                write!(f, " eyes={eyes}")?;
+            if let Some(viewed_node) = viewed_node {
+                write!(f, " eyes={viewed_node}")?;
             }
             writeln!(f)?;
         }
@@ -275,7 +275,7 @@ impl Reader {
                 }
                 Some(("eyes", name)) => {
                     let names = &self.saved.tree.trunk().setup.layout.names;
-                    named_node(name, names).map(|node| bookmark.eyes = Some(node))
+                    named_node(name, names).map(|node| bookmark.viewed_node = Some(node))
                 }
                 _ => None,
             };
@@ -339,7 +339,7 @@ mod tests {
             moment: Moment { time: Time(2_000_400), after: 3 },
             key: Some(Key::new("ключ =").unwrap()),
             pick: PickName::new("c1.2"),
-            eyes: Some(NodeId(4)),
+            viewed_node: Some(NodeId(4)),
         });
         let text = saved.to_string();
         assert_eq!(text.parse::<Saved>().as_ref(), Ok(&saved), "{text}");

@@ -6,7 +6,7 @@
 use std::fmt;
 use std::fmt::Display;
 
-use dynamo_core::knob::Knob;
+use dynamo_core::node_setting::NodeSetting;
 use dynamo_core::{Duration, NotFound, Strictness};
 use serde::{Deserialize, Serialize};
 
@@ -49,7 +49,7 @@ pub enum Setting {
     /// How often a client retries when it hears nothing.
     Retries(u8),
     /// A configuration value of every node and every client library.
-    Knob(Knob),
+    NodeSetting(NodeSetting),
 }
 
 impl Setting {

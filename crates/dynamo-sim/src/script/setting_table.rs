@@ -8,7 +8,7 @@
 //! change, because users write that type as a literal.
 
 use dynamo_core::config::{CoordinatorChoice, Detector};
-use dynamo_core::knob::{Interval, Knob};
+use dynamo_core::node_setting::{Interval, NodeSetting};
 use dynamo_core::quorum::Quorum;
 use dynamo_core::storage::EngineKind;
 use dynamo_core::{BadRing, ClientId, Duration, NodeId, NotFound, Strictness, Versioning, Zone};
@@ -60,14 +60,14 @@ pub static SETTINGS: &[SettingSpec] = &[
     setting!("not-found", not_found, OneOf(&NotFound::ALL), "waits", |it| Setting::NotFound(it))
         .about(Requests, NOT_FOUND_LABEL, "How a read treats the replicas that do not have the key.", "Not specified in the paper; by default they count."),
     setting!("coordinator", config.coordinator, OneOf(&CoordinatorChoice::ALL), "first",
-        |it| Setting::Knob(Knob::Coordinator(it)))
+        |it| Setting::NodeSetting(NodeSetting::Coordinator(it)))
         .about(Requests, "Coordinator", "Which node coordinates a write. The node that the client \
             contacted may be outside the preference list.", "In the paper (sections 4.5, 5, 6.4): any, first or fastest. Default: any."),
     setting!("driven", driven, OneOf(&Driven::ALL), "client")
         .about(Requests, "Coordinated by", "Who sends a request to the replicas and waits for the \
             quorum.", "In the paper (section 6.4): both. Default: server."),
     setting!("ring-poll-every", config.ring_poll_every, INTERVAL, "5s",
-        |it| Setting::Knob(Knob::Interval(Interval::RingPollEvery, it)))
+        |it| Setting::NodeSetting(NodeSetting::Interval(Interval::RingPollEvery, it)))
         .about(Intervals, "Ring polling interval", "Interval at which a coordinating client \
             library polls the ring.",
             "In the paper (section 6.4): 10 seconds."),
@@ -156,7 +156,7 @@ pub static SETTINGS: &[SettingSpec] = &[
         .about(Requests, "Retries", "How many times a client retries after a timeout, from 0 to \
             5.", "Not specified in the paper; default: 0."),
     setting!("answer-within", config.answer_within, INTERVAL, "50ms",
-        |it| Setting::Knob(Knob::Interval(Interval::AnswerWithin, it)))
+        |it| Setting::NodeSetting(NodeSetting::Interval(Interval::AnswerWithin, it)))
         .about(Detection, "Replica timeout", "How long a coordinator waits for a replica before \
             suspecting it and trying a fallback.",
             "Not specified in the paper; default: 25ms."),
@@ -166,22 +166,22 @@ pub static SETTINGS: &[SettingSpec] = &[
         .about(Requests, "Read repair",
             "Whether a coordinator updates stale replicas after a read.", "In the paper (section 5): on."),
     setting!("detector", config.detector, OneOf(&Detector::ALL), "phi",
-        |it| Setting::Knob(Knob::Detector(it)))
+        |it| Setting::NodeSetting(NodeSetting::Detector(it)))
         .about(Detection, "Failure detector", "A node suspects a peer when a request to it times \
             out, or with phi accrual after 19 missed heartbeats. The faulty detectors show that \
             safety does not depend on suspicions.", "In the paper (section 4.8.3): from failed messages. Default: timeouts."),
     setting!("probe-every", config.probe_every, INTERVAL, "1s",
-        |it| Setting::Knob(Knob::Interval(Interval::ProbeEvery, it)))
+        |it| Setting::NodeSetting(NodeSetting::Interval(Interval::ProbeEvery, it)))
         .about(Detection, "Probe interval", "Interval between pings to a suspected node. With \
             phi, also the heartbeat interval: a failed node is suspected after 18 to 20 \
             intervals.", "In the paper (section 4.8.3): periodically. Default: 500ms, so phi takes about 9.5s."),
     setting!("hint-scan-every", config.hint_scan_every, INTERVAL, "1s",
-        |it| Setting::Knob(Knob::Interval(Interval::HintScanEvery, it)))
+        |it| Setting::NodeSetting(NodeSetting::Interval(Interval::HintScanEvery, it)))
         .about(Intervals, "Hint delivery interval", "Interval between attempts to deliver hints.",
             "In the paper (section 4.6): periodically. Default: 2s."),
     setting!("exchange-every", config.exchange_every,
         ANTI_ENTROPY, "never",
-        |it| Setting::Knob(Knob::ExchangeEvery(it)))
+        |it| Setting::NodeSetting(NodeSetting::ExchangeEvery(it)))
         .about(Intervals, "Anti-entropy interval", "Interval between Merkle tree comparisons, \
             such as 5s, or “off”.",
             "Not specified in the paper (4.7); default: 5s."),
@@ -189,7 +189,7 @@ pub static SETTINGS: &[SettingSpec] = &[
         .about(Storage, "Storage engine", "With a write buffer, one of N replicas writes durably \
             and the others flush later. An append-only log is replayed after a crash.", "In the paper (sections 5, 6.1): pluggable, with an optional write buffer. Default: memory."),
     setting!("flush-every", config.flush_every, INTERVAL, "2s",
-        |it| Setting::Knob(Knob::Interval(Interval::FlushEvery, it)))
+        |it| Setting::NodeSetting(NodeSetting::Interval(Interval::FlushEvery, it)))
         .about(Intervals, "Flush interval", "Maximum time that a write stays in the write buffer, \
             if the engine has one.", "In the paper (section 6.1): periodically. Default: 1s."),
     setting!("buffer-write", buffer_write, DISK, "100us")
@@ -204,20 +204,20 @@ pub static SETTINGS: &[SettingSpec] = &[
             "A plain vector clock with more (node, counter) pairs is truncated.",
             "In the paper (section 4.4): 10."),
     setting!("tombstone-life", config.tombstone_life, INTERVAL, "30s",
-        |it| Setting::Knob(Knob::Interval(Interval::TombstoneLife, it)))
+        |it| Setting::NodeSetting(NodeSetting::Interval(Interval::TombstoneLife, it)))
         .about(Intervals, "Tombstone collection interval", "Interval between attempts to garbage-collect a tombstone.",
             "The paper has no deletes; default: 10s."),
     setting!("foreground-target", config.foreground_target, INTERVAL, "20ms",
-        |it| Setting::Knob(Knob::Interval(Interval::ForegroundTarget, it)))
+        |it| Setting::NodeSetting(NodeSetting::Interval(Interval::ForegroundTarget, it)))
         .about(Background, "Disk latency target", "Background tasks are throttled while the p99 \
             disk latency exceeds this.",
             "In the paper (section 6.5): 50 ms."),
     setting!("health-window", config.health_window, INTERVAL, "10s",
-        |it| Setting::Knob(Knob::Interval(Interval::HealthWindow, it)))
+        |it| Setting::NodeSetting(NodeSetting::Interval(Interval::HealthWindow, it)))
         .about(Background, "Monitoring window", "The period over which disk latency is measured.",
             "In the paper (section 6.5): 60 seconds."),
     setting!("background-slices", config.background_slices, Number(1, 10_000), "32",
-        |it| Setting::Knob(Knob::BackgroundSlices(it)))
+        |it| Setting::NodeSetting(NodeSetting::BackgroundSlices(it)))
         .about(Background, "Background tasks per second", "How many handoffs, anti-entropy rounds \
             and transfers may start per second, up to 10000.",
             "Not specified in the paper (6.5); default: 128."),
@@ -239,11 +239,11 @@ pub static SETTINGS: &[SettingSpec] = &[
             "Default: never, which means off: tombstones are collected once all nodes confirm. \
              Cassandra: gc_grace_seconds, 10d."),
     setting!("gossip-every", config.gossip_every, INTERVAL, "2s",
-        |it| Setting::Knob(Knob::Interval(Interval::GossipEvery, it)))
+        |it| Setting::NodeSetting(NodeSetting::Interval(Interval::GossipEvery, it)))
         .about(Intervals, "Gossip interval", "Interval between gossip rounds while a membership \
             update is spreading. A node forwards a new update after a tenth of this time.", "In the paper (section 4.8.1): every second."),
     setting!("transfer-retry", config.transfer_retry, INTERVAL, "1s",
-        |it| Setting::Knob(Knob::Interval(Interval::TransferRetry, it)))
+        |it| Setting::NodeSetting(NodeSetting::Interval(Interval::TransferRetry, it)))
         .about(Intervals, "Transfer retry interval", "How long a node waits before retrying an \
             unacknowledged range transfer.",
             "Not specified in the paper (4.9); default: 500ms."),

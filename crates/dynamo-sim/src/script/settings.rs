@@ -128,7 +128,9 @@ impl Settings {
             Setting::Capacity(most) => self.capacity = most,
             Setting::ClientTimeout(length) => self.client_timeout = length,
             Setting::Retries(times) => self.retries = times,
-            Setting::Knob(knob) => Shared::make_mut(&mut self.config).turn(knob),
+            Setting::NodeSetting(node_setting) => {
+                Shared::make_mut(&mut self.config).turn(node_setting)
+            }
         }
         true
     }

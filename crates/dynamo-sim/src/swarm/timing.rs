@@ -2,7 +2,7 @@
 
 use dynamo_core::Duration;
 use dynamo_core::config::Detector;
-use dynamo_core::knob::{Interval, Knob};
+use dynamo_core::node_setting::{Interval, NodeSetting};
 
 use super::draw::Draw;
 use crate::latency::Model;
@@ -66,8 +66,8 @@ pub(super) fn change_timing(draw: &mut Draw, script: &mut Script, end: Time) {
             draw.pick(&[Interval::ProbeEvery, Interval::HintScanEvery, Interval::GossipEvery]);
         let settings = [
             Setting::Latency(critical_latency(draw, &script.setup).into()),
-            Setting::Knob(Knob::Detector(draw.pick(&Detector::ALL))),
-            Setting::Knob(Knob::Interval(interval, length)),
+            Setting::NodeSetting(NodeSetting::Detector(draw.pick(&Detector::ALL))),
+            Setting::NodeSetting(NodeSetting::Interval(interval, length)),
             Setting::Retries(draw.pick(&[0, 2])),
         ];
         let at = Moment::at(Time(draw.below(end.as_micros() + 1)));

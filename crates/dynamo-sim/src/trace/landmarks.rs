@@ -1,7 +1,7 @@
 //! An index of the rare records that change a lasting state, such as a crash or a suspicion. It
 //! finds the state at any record without reading or unpacking all earlier ones.
 
-use dynamo_core::knob::Knob;
+use dynamo_core::node_setting::NodeSetting;
 use dynamo_core::{Endpoint, Fact, NodeId, Outcome};
 
 use super::segment::SEGMENT;
@@ -37,7 +37,9 @@ fn topic(record: &Record) -> Option<Topic> {
                 Command::Cut(_) | Command::Clog(_) | Command::Heal | Command::HealLinks(_) => {
                     Some(Topic::Links)
                 }
-                Command::Set(Setting::Knob(Knob::Detector(_))) => Some(Topic::Detector),
+                Command::Set(Setting::NodeSetting(NodeSetting::Detector(_))) => {
+                    Some(Topic::Detector)
+                }
                 _ => None,
             };
         }

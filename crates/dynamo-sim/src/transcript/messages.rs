@@ -3,7 +3,7 @@
 use std::fmt::Display;
 
 use dynamo_core::id::{Subject, Task, TaskKind};
-use dynamo_core::membership::{Entry, Stage, Stamp};
+use dynamo_core::membership::{ChangeRecord, Stage, Stamp};
 use dynamo_core::merkle::Path;
 use dynamo_core::message::{Found, GetOutcome, Places, PutOutcome};
 use dynamo_core::{ContextToken, History, Message, NotFound};
@@ -157,7 +157,7 @@ fn task_key(task: &Task) -> String {
 
 /// The changes in a history of the members.
 fn known(history: &History) -> String {
-    let change = |(stamp, entry): (&Stamp, &Entry)| match &entry.stage {
+    let change = |(stamp, entry): (&Stamp, &ChangeRecord)| match &entry.stage {
         Stage::Announced(seen) => format!("{} seen by {}", entry.change, seen.len()),
         Stage::Agreed(given) => format!("{} agreed, transferred by {}", entry.change, given.len()),
         Stage::InEffect => match history.followers(stamp) {

@@ -2,8 +2,8 @@
 //! is possible now and what it does.
 
 use dynamo_core::config::CoordinatorChoice;
-use dynamo_core::knob::Knob;
 use dynamo_core::node::client_routing::Call;
+use dynamo_core::node_setting::NodeSetting;
 use dynamo_core::{ClientId, Duration, Endpoint, Input, NodeId, Strictness, Zone};
 
 use super::disk::Tear;
@@ -247,7 +247,7 @@ impl<A: Actor> World<A> {
             Setting::R(r) => QuorumKind::Read.check(r, n),
             Setting::W(w) => QuorumKind::Write.check(w, n),
             Setting::Mode(mode) => self.check_mode(mode, n),
-            Setting::Knob(Knob::Coordinator(CoordinatorChoice::Asked))
+            Setting::NodeSetting(NodeSetting::Coordinator(CoordinatorChoice::Asked))
                 if !self.config.hinted_handoff =>
             {
                 Err(Refused::NeedsHints)
@@ -260,15 +260,15 @@ impl<A: Actor> World<A> {
     fn set(&mut self, setting: Setting, cause: EventId) {
         self.settings.accept(setting);
         self.setup = self.settings.over(&self.setup);
-        let Setting::Knob(knob) = setting else { return };
+        let Setting::NodeSetting(node_setting) = setting else { return };
         self.config = self.settings.config.clone();
         let nodes: Vec<NodeId> = self.nodes.names().collect();
         for node in nodes {
-            self.input(node, cause, Input::Turned(knob));
+            self.input(node, cause, Input::Turned(node_setting));
         }
         let clients: Vec<ClientId> = self.libraries.keys().copied().collect();
         for client in clients {
-            self.call_library(client, Call::Turned(knob), cause);
+            self.call_library(client, Call::Turned(node_setting), cause);
         }
     }
 }

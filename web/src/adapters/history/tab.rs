@@ -1,6 +1,6 @@
 //! The history of this tab, through the browser's API.
 
-use dynamo_session::address::entries::{Browser, Entry};
+use dynamo_session::address::entries::{Browser, HistoryEntry};
 use dynamo_session::address::history::Window;
 use dynamo_session::address::location::Location;
 use gloo_utils::window;
@@ -43,18 +43,18 @@ impl Window for Tab {
 }
 
 impl Browser for Tab {
-    fn entry(&self) -> Option<Entry> {
+    fn entry(&self) -> Option<HistoryEntry> {
         page_load::current_entry()
     }
 
-    fn push(&mut self, entry: &Entry) {
+    fn push(&mut self, entry: &HistoryEntry) {
         let state = entry.to_string().into();
         let _ = window()
             .history()
             .and_then(|history| history.push_state_with_url(&state, "", self.hash.as_deref()));
     }
 
-    fn replace(&mut self, entry: &Entry) {
+    fn replace(&mut self, entry: &HistoryEntry) {
         let state = entry.to_string().into();
         let _ = window()
             .history()

@@ -19,7 +19,7 @@ use crate::panels::chosen::ChosenControls;
 use crate::panels::cluster::{self, ClusterProps, Part};
 use crate::panels::exercise;
 use crate::panels::modes::{ModeControls, Modes, Place};
-use crate::panels::write::{Row, Write};
+use crate::panels::write::{ActionRow, Write};
 use crate::state::store::Dispatch;
 
 /// Whether More is open.
@@ -44,13 +44,13 @@ pub(crate) fn use_more(session: &Session, shown: &Shown, width: Width) -> UseSta
 
 /// The row of actions as the request form gets it.
 #[hook]
-pub(crate) fn use_row(layout: &Layout, is_open: UseStateHandle<bool>) -> Row {
+pub(crate) fn use_row(layout: &Layout, is_open: UseStateHandle<bool>) -> ActionRow {
     let of_more = layout.regions.find(|part| part == regions::Part::More);
     // A new callback would render the form again in every frame.
     let place = use_callback((region_of_row(layout), of_more), |(row, more), (of_row, of_more)| {
         html! { <>{ region(*of_row, row) }{ region(*of_more, more) }</> }
     });
-    Row { bar: layout.bar, is_open, place }
+    ActionRow { bar: layout.bar, is_open, place }
 }
 
 fn region_of_row(layout: &Layout) -> Option<&'static str> {
@@ -61,7 +61,7 @@ fn region_of_row(layout: &Layout) -> Option<&'static str> {
 pub(crate) fn actions(
     situation: Situation<'_>,
     layout: &Layout,
-    row: Row,
+    row: ActionRow,
     dispatch: &Dispatch,
 ) -> Html {
     let Situation { session, shown, surface, .. } = situation;
@@ -81,7 +81,7 @@ pub(crate) fn actions(
     region(region_of_row(layout), controls)
 }
 
-fn free_play(situation: Situation<'_>, row: Row, dispatch: &Dispatch) -> Html {
+fn free_play(situation: Situation<'_>, row: ActionRow, dispatch: &Dispatch) -> Html {
     let Situation { session, shown, surface, .. } = situation;
     let topic = session.selection.topic();
     let bar = row.bar;

@@ -4,7 +4,7 @@ mod hit;
 
 use std::rc::Rc;
 
-use dynamo_session::course::search::{self, Correction, Entry, Found, Index};
+use dynamo_session::course::search::{self, Correction, Found, Index, SearchEntry};
 use dynamo_sim::english;
 use itertools::Itertools;
 use wasm_bindgen_futures::spawn_local;
@@ -83,7 +83,7 @@ fn status(found: &Found) -> String {
 
 /// The sections of the article, once they have arrived. After a failure, the next search tries again.
 #[hook]
-fn use_article(is_searching: bool) -> UseStateHandle<Vec<Entry>> {
+fn use_article(is_searching: bool) -> UseStateHandle<Vec<SearchEntry>> {
     let sections = use_state_eq(Vec::new);
     let arrived = sections.setter();
     let should_fetch = is_searching && sections.is_empty() && manual::has_article();

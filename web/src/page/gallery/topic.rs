@@ -1,6 +1,6 @@
 //! The card of a topic: its sections of the article, chapters, lessons, practice and examples.
 
-use dynamo_lessons::Entry;
+use dynamo_lessons::SyllabusEntry;
 use dynamo_lessons::practice::ProblemKind;
 use dynamo_session::course::drill;
 use dynamo_session::course::progress::{Next, Progress};
@@ -71,7 +71,7 @@ impl Cards<'_> {
             .draw(ROW, None, label)
     }
 
-    fn lesson(&self, number: usize, entry: &Entry) -> Html {
+    fn lesson(&self, number: usize, entry: &SyllabusEntry) -> Html {
         let step = self.progress.step(&entry.name).unwrap_or(0);
         let on_open = onward::open(self.dispatch, Next::Lesson(entry.clone(), step));
         let link = Link::new(&Route::Lesson(entry.name.clone(), step), on_open);
@@ -79,7 +79,7 @@ impl Cards<'_> {
         link.draw(ROW, Some(english::capitalized(&entry.aim)), label)
     }
 
-    fn practice(&self, lessons: &[Entry]) -> Option<Html> {
+    fn practice(&self, lessons: &[SyllabusEntry]) -> Option<Html> {
         let names = lessons.iter().map(|entry| entry.name.as_str()).collect_vec();
         let set = drill::of(&names)?;
         let kinds = ProblemKind::ALL.iter().filter(|kind| set.count(**kind) > 0);

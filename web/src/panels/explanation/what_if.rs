@@ -89,7 +89,7 @@ pub(crate) fn WhatIfMenu(
         return Html::default();
     }
     let buttons = offers.iter().map(|choice| {
-        let onclick = dispatch.callback::<MouseEvent>(Replaying::Open(choice.premise.clone()));
+        let onclick = dispatch.callback::<MouseEvent>(Replaying::Open(choice.what_if.clone()));
         tag::command_button("button is-small is-main", &choice.clause, onclick)
     });
     html! {

@@ -163,7 +163,7 @@ fn cause(shown: &Shown, dispatch: &Dispatch, cause: Option<EventId>) -> Html {
                     shown.names().endpoint(name.from)
                 ),
                 None => record_label(run.trace(), &shown.view, id)
-                    .unwrap_or_else(|| log::Entry::of(shown, &row.row).what.to_string()),
+                    .unwrap_or_else(|| log::LogEntry::of(shown, &row.row).what.to_string()),
             };
             return tag::button("link", words, onclick);
         }

@@ -44,7 +44,7 @@ pub(crate) fn open(run: &str, example: SampleRun, title: &str, dispatch: &Dispat
         audit.flags().iter().find(|it| it.event == event).map(|it| it.key.clone())
     });
     // Nothing is selected, so that closing the explanation returns to the laboratory.
-    let bookmark = Some(Bookmark { moment: record.moment, key, pick: None, eyes: None });
+    let bookmark = Some(Bookmark { moment: record.moment, key, pick: None, viewed_node: None });
     let open = Navigate::Open(Box::new(Saved { bookmark, ..script.into() }));
     dispatch.dispatch_together(vec![open.into(), Explain::Why(Question::Event(event)).into()]);
 }

@@ -88,7 +88,7 @@ impl Cards<'_> {
             let result = div("merge-result", self.merged.hue, vec![strip.result.clone()]);
             let label = strip.label.clone();
             match self.layout {
-                Layout::Beside { .. } => {
+                Layout::SecondRun { .. } => {
                     cells.push(result);
                     upper.push(strip.html(label, cells));
                 }

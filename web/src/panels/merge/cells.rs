@@ -1,6 +1,6 @@
 //! What a card shows in one line: a sibling's choice, or the result with its warnings.
 
-use dynamo_merge::{CardLine, Choice, Phrase, Reading, Remedy, Row, Start, Warning, Wording};
+use dynamo_merge::{CardLine, Choice, MergeRow, Phrase, Reading, Remedy, Start, Warning, Wording};
 use itertools::Itertools;
 use yew::prelude::*;
 
@@ -71,7 +71,7 @@ impl Cards<'_> {
         div("merge-outcome", None, parts)
     }
 
-    fn field(&self, row: &Row, result: &Phrase) -> Html {
+    fn field(&self, row: &MergeRow, result: &Phrase) -> Html {
         let (value, placeholder) = match result.wording {
             Wording::Literal => (result.value.clone(), None),
             Wording::Description => (String::new(), Some(result.value.clone())),
@@ -127,7 +127,7 @@ impl Cards<'_> {
         html! { <p {id} class="merge-warning" tabindex="-1" data-say="text">{ format!("{sentence} ") }{ remedy }</p> }
     }
 
-    fn add_up(&self, row: &Row, total: &str) -> Callback<MouseEvent> {
+    fn add_up(&self, row: &MergeRow, total: &str) -> Callback<MouseEvent> {
         let (id, next) = (row.id, self.draft.with(row.id, Choice::Typed(total.into())));
         self.choose.reform(move |click: MouseEvent| {
             // The button is about to go. After a tap, the field would open the keyboard.

@@ -95,7 +95,7 @@ pub(crate) fn MergeTable(MergeTableProps { shown, merging, brief }: &MergeTableP
 
     let lines = use_memo((draft.clone(), *layout), |(draft, layout)| match layout {
         Layout::Stacked => comparison.lines_of_result(draft),
-        Layout::Beside { .. } | Layout::Below => comparison.lines(draft),
+        Layout::SecondRun { .. } | Layout::Below => comparison.lines(draft),
     });
     let entries = match draft.is_text {
         true => listing::of_text(&lines),

@@ -12,7 +12,7 @@ const CHARACTER: usize = 8;
 #[derive(Clone, Copy, PartialEq)]
 pub(crate) enum Layout {
     /// All cards are side by side.
-    Beside { is_roomy: bool },
+    SecondRun { is_roomy: bool },
     /// The siblings are side by side, above the result.
     Below,
     /// Each line lists its choices and its result.
@@ -32,7 +32,7 @@ impl Layout {
         let is_flat = lines.iter().all(|line| line.depth == 0);
         // The width is 0 until it has been measured.
         if width == 0 || width >= card * siblings + ROOMY + FRAME {
-            Layout::Beside { is_roomy: width == 0 || width >= ROOMY * (siblings + 1) + FRAME }
+            Layout::SecondRun { is_roomy: width == 0 || width >= ROOMY * (siblings + 1) + FRAME }
         } else if is_flat && width >= card * siblings {
             Layout::Below
         } else {
@@ -42,12 +42,12 @@ impl Layout {
 
     /// Whether Keep is in the head of each sibling, and not among the other rules.
     pub(crate) fn has_keep_in_heads(self) -> bool {
-        self == Layout::Beside { is_roomy: true }
+        self == Layout::SecondRun { is_roomy: true }
     }
 
     pub(crate) fn class(self) -> &'static str {
         match self {
-            Layout::Beside { .. } => "is-beside",
+            Layout::SecondRun { .. } => "is-beside",
             Layout::Below => "is-below",
             Layout::Stacked => "is-stacked",
         }

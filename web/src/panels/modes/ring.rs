@@ -43,7 +43,7 @@ pub(crate) fn settings(
         return Html::default();
     }
     // The remedy follows the result on screen.
-    let remedy = (needs_tokens && shown.rest.is_none()).then(|| {
+    let remedy = (needs_tokens && shown.next_turn.is_none()).then(|| {
         let onclick = dispatch.callback::<MouseEvent>(Action::in_turn(Preset::Tokens(MANY_TOKENS)));
         tag::command_button("link is-remedy", format!("Use {MANY_TOKENS} tokens"), onclick)
     });

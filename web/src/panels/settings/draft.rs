@@ -58,7 +58,7 @@ impl Draft {
     }
 
     /// Every value that differs from the start of the run, or that the run has changed.
-    pub(crate) fn premise(&self) -> WhatIf {
+    pub(crate) fn what_if(&self) -> WhatIf {
         let changed = SETTINGS.iter().filter(|spec| self.is_changed(spec.name));
         WhatIf::new(changed.map(|spec| (spec.name, self.value(spec.name))).collect())
     }

@@ -118,7 +118,7 @@ fn use_client(shown: &Shown, turn: &Shown) -> UseStateHandle<ClientId> {
 /// The form follows the client of the last request, but not through the stages of an action, and not
 /// through the requests of traffic or of somebody else's story.
 fn follows_last_client(session: &Session, shown: &Shown) -> bool {
-    let is_settled = shown.rest.is_some() || !session.player.has_stages();
+    let is_settled = shown.next_turn.is_some() || !session.player.has_stages();
     let is_own_without_traffic = session.is_own() && shown.report.is_none();
     is_settled && (is_own_without_traffic || session.chapter().is_some())
 }

@@ -3,7 +3,7 @@
 use dynamo_lessons::Tab;
 use dynamo_session::document::Handle;
 use dynamo_session::document::step_ids::StepId;
-use dynamo_session::selection::look::Look;
+use dynamo_session::selection::arrangement::Arrangement;
 use dynamo_session::selection::topic::Topic;
 use dynamo_session::session::Author;
 use dynamo_session::store::{Message, Reply};
@@ -24,7 +24,7 @@ pub(crate) struct ChangeProps {
     /// Which step it is, so that it is rendered again when an equal one takes its place.
     pub document: Handle,
     pub step: Option<StepId>,
-    pub look: Look,
+    pub arrangement: Arrangement,
 }
 
 const FIELD: &str = "#step-text";
@@ -114,22 +114,26 @@ fn use_commands_field(props: &ChangeProps) -> (Html, bool) {
 
 #[component]
 pub(crate) fn Change(props: &ChangeProps) -> Html {
-    let ChangeProps { fields, index, commands, look, .. } = props;
-    let (index, look) = (*index, *look);
+    let ChangeProps { fields, index, commands, arrangement, .. } = props;
+    let (index, arrangement) = (*index, *arrangement);
     let (field, is_unapplied) = use_commands_field(props);
     // A draft unfolds this part only at first. After that, folding is up to the user.
     let starts_open = *use_state(|| is_unapplied);
-    let choice = |id: &'static str, label, of: Vec<_>, now: &str, new: fn(Look, &str) -> Look| {
+    let choice = |id: &'static str,
+                  label,
+                  of: Vec<_>,
+                  now: &str,
+                  new: fn(Arrangement, &str) -> Arrangement| {
         let fields = fields.clone();
         let on_choose = move |name: String| {
-            fields.edit_outline(&|it| it.items[index].look = new(look, &name));
+            fields.edit_outline(&|it| it.items[index].arrangement = new(arrangement, &name));
         };
         Field { id, label, ..Field::default() }
             .around(html! { <Choice {id} {of} now={now.to_string()} {on_choose} /> })
     };
-    let own = Tab::of(look.mode);
-    let views = own.iter().copied().chain(look.view.filter(|it| !own.contains(it)));
-    let (topic, views) = (Topic::of(look), views.filter(|view| *view != Tab::Merkle));
+    let own = Tab::of(arrangement.mode);
+    let views = own.iter().copied().chain(arrangement.view.filter(|it| !own.contains(it)));
+    let (topic, views) = (Topic::of(arrangement), views.filter(|view| *view != Tab::Merkle));
     let views = [("", "Default")].into_iter().chain(views.map(|it| (it.label(), it.label())));
     html! {
         <details class="step-change" open={starts_open} ontoggle={|_| reveal(ACTIONS)}>
@@ -137,9 +141,9 @@ pub(crate) fn Change(props: &ChangeProps) -> Html {
             <div class="form">
                 if !commands.is_empty() { { field } }
                 <div class="grid">
-                    { choice("step-mode", "Mode", Topic::ALL.map(|it| (it.name(), it.label())).to_vec(), topic.name(), |_, name| Topic::named(name).unwrap_or_default().look()) }
+                    { choice("step-mode", "Mode", Topic::ALL.map(|it| (it.name(), it.label())).to_vec(), topic.name(), |_, name| Topic::named(name).unwrap_or_default().arrangement()) }
                     if topic != Topic::Merkle {
-                        { choice("step-view", "View", views.collect(), look.view.map_or("", Tab::label), |look, name| Look { view: Tab::named(name), ..look }) }
+                        { choice("step-view", "View", views.collect(), arrangement.view.map_or("", Tab::label), |arrangement, name| Arrangement { view: Tab::named(name), ..arrangement }) }
                     }
                 </div>
             </div>

@@ -1,7 +1,7 @@
 //! Two versions compared: vector clocks entry by entry, dotted versions by dot and context (4.4).
 
 use dynamo_analysis::inspect::history::Version;
-use dynamo_analysis::replicas::{Clock, Dotted, Entry};
+use dynamo_analysis::replicas::{Clock, ClockEntry, Dotted};
 use dynamo_core::Versioning;
 use dynamo_explain::phrases::clocks::{clock_text, included_writes};
 use itertools::Itertools;
@@ -35,7 +35,7 @@ fn with_same_dot<'a>(graph: &'a Graph<'_>, version: &Version) -> Option<Vec<&'a 
 }
 
 /// Whether one entry includes another. A missing entry counts as zero.
-fn includes(one: Option<&Entry>, other: Option<&Entry>) -> bool {
+fn includes(one: Option<&ClockEntry>, other: Option<&ClockEntry>) -> bool {
     other.is_none_or(|other| one.is_some_and(|one| one.includes(other)))
 }
 
@@ -124,7 +124,10 @@ fn table(letters: &[String; 2], clocks: &[Clock; 2], has_seen: [bool; 2]) -> Htm
 }
 
 /// Explains the notation that these entries use.
-fn notation<'a>(mut entries: impl Iterator<Item = &'a Entry> + Clone, has_prime: bool) -> Html {
+fn notation<'a>(
+    mut entries: impl Iterator<Item = &'a ClockEntry> + Clone,
+    has_prime: bool,
+) -> Html {
     html! {
         <>
             if entries.clone().any(|it| !it.beyond.is_empty()) { { tag::hint("Braces list the \

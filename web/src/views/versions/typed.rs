@@ -1,6 +1,6 @@
 //! Compares any two vector clocks that the user types.
 
-use dynamo_analysis::replicas::{Clock, Entry};
+use dynamo_analysis::replicas::{Clock, ClockEntry};
 use dynamo_core::NodeId;
 use dynamo_core::clock::Actor;
 use dynamo_explain::phrases::clocks::clock_text;
@@ -41,7 +41,7 @@ fn clocks(left: &Entries, right: &Entries) -> [Clock; 3] {
                 parts.iter().copied().flatten().filter(|it| typed_clock::is_same(&it.0, name));
             let counter = own.map(|it| it.1).max().filter(|it| *it > 0)?;
             let actor = Actor::named(NodeId(node));
-            Some(Entry { actor, name: (*name).clone(), counter, beyond: Vec::new() })
+            Some(ClockEntry { actor, name: (*name).clone(), counter, beyond: Vec::new() })
         });
         Clock { entries: entries.collect(), timestamp: None }
     };

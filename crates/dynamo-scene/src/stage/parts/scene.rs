@@ -41,7 +41,7 @@ pub(in crate::stage) struct Scene<'a> {
     /// The membership change that is not complete yet.
     pub spread: Option<Spread>,
     /// Whose view it is; nobody's is how things stand.
-    pub eyes: Option<NodeId>,
+    pub viewed_node: Option<NodeId>,
     /// In what that view is wrong.
     pub differences: Vec<Difference>,
     /// What was wrong with the results of requests.
@@ -93,7 +93,7 @@ impl<'a> Scene<'a> {
     pub(crate) fn of(
         view: &'a View,
         plan: &'a Plan,
-        eyes: Option<NodeId>,
+        viewed_node: Option<NodeId>,
         focus: Option<&'a Key>,
         pick: Option<&'a Pick>,
     ) -> Self {
@@ -112,8 +112,9 @@ impl<'a> Scene<'a> {
             walk: focus.map(|key| Walk::of(view, key, request, is_selected)),
             latest: focus.map(|key| replicas::merged(view, key)).unwrap_or_default(),
             // One node cannot see what the others know.
-            spread: gossip::latest(view).filter(|it| eyes.is_none() && it.phase != Phase::Complete),
-            eyes,
+            spread: gossip::latest(view)
+                .filter(|it| viewed_node.is_none() && it.phase != Phase::Complete),
+            viewed_node,
             differences: Vec::new(),
             flags: &[],
             discards: &[],
@@ -202,7 +203,7 @@ impl<'a> Scene<'a> {
             chosen: None,
             // One node cannot see what has been superseded elsewhere.
             is_superseded: stored.is_some()
-                && self.eyes.is_none()
+                && self.viewed_node.is_none()
                 && self.latest.dot_of(put).is_none()
                 // A tombstone that was garbage-collected is gone, but nothing has replaced it.
                 && (value.is_some() || self.letters.versions(&self.latest).last() > stored.as_ref()),
@@ -261,7 +262,7 @@ impl<'a> Scene<'a> {
 
     /// Whether what a node holds can be seen.
     pub(crate) fn sees_into(&self, node: NodeId) -> bool {
-        self.eyes.is_none_or(|eyes| eyes == node)
+        self.viewed_node.is_none_or(|viewed_node| viewed_node == node)
     }
 
     /// The rank of a primary of the focused key, from 1.

@@ -2,7 +2,7 @@
 //! there to the fallbacks (4.3, 4.6).
 
 use dynamo_analysis::pick::Pick;
-use dynamo_analysis::preference::{Choice, Step, Walk, is_down};
+use dynamo_analysis::preference::{Choice, Walk, WalkStep, is_down};
 use dynamo_core::ring::Position;
 use dynamo_explain::phrases::tooltips::{self, ALREADY_LISTED, WALK_START};
 
@@ -115,7 +115,7 @@ pub(in crate::stage) fn paint_steps(scene: &Scene<'_>, items: &mut Vec<Item>) {
     }
     let mut met: Vec<f64> =
         walk.steps.iter().map(|it| angle + sweep(scene, walk, it.token)).collect();
-    let mut steps: Vec<Option<&Step>> = walk.steps.iter().map(Some).collect();
+    let mut steps: Vec<Option<&WalkStep>> = walk.steps.iter().map(Some).collect();
     // The discs would hide the crosses between them, so a few of those get discs of their own.
     let repeats =
         Some(repeats(scene, walk)).filter(|it| it.len() <= MOST_SKIPPED).unwrap_or_default();
@@ -160,8 +160,8 @@ pub(in crate::stage) fn paint_steps(scene: &Scene<'_>, items: &mut Vec<Item>) {
     }
 }
 
-fn paint_rank(scene: &Scene<'_>, step: &Step, angle: f64, items: &mut Vec<Item>) {
-    let Step { node, rank, choice, .. } = *step;
+fn paint_rank(scene: &Scene<'_>, step: &WalkStep, angle: f64, items: &mut Vec<Item>) {
+    let WalkStep { node, rank, choice, .. } = *step;
     let is_down = is_down(scene.view, node);
     let look = match choice {
         Choice::Primary => "primary",

@@ -17,7 +17,7 @@ fn chips(scene: &Scene<'_>, puts: impl Iterator<Item = RequestId>) -> Option<Vec
     // Last write wins ignores contexts, and in a crowd they would only flicker.
     let is_shown = scene.has_contexts
         && scene.view.settings.config.versions != Versioning::Newest
-        && scene.eyes.is_none()
+        && scene.viewed_node.is_none()
         && !(scene.is_fast || is_crowd(scene.view));
     // No letter is hollow: a client does not know that its version is superseded.
     let chip = |number| Chip { hue: hue(number), ..Chip::plain(scene.spelled(&[number])) };

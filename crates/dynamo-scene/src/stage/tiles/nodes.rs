@@ -246,9 +246,9 @@ fn groups(scene: &Scene<'_>, node: NodeId, state: &NodeView, key: &Key) -> Vec<G
 fn conditions(scene: &Scene<'_>, node: NodeId, state: &NodeView) -> Vec<Note> {
     let mut notes = Vec::new();
     for difference in scene.differences.iter().filter(|it| it.node() == Some(node)) {
-        if let (Some(truth), Some(eyes)) = (truth(difference), scene.eyes) {
+        if let (Some(truth), Some(viewed_node)) = (truth(difference), scene.viewed_node) {
             let letters = |puts: &[_]| scene.spelled(&scene.letters.numbers(puts.iter().copied()));
-            let title = said(difference, eyes, &letters, Names::of(scene.view));
+            let title = said(difference, viewed_node, &letters, Names::of(scene.view));
             notes.push(
                 Note::new(format!("differs{}", notes.len()), Style::Misbelief, truth).titled(title),
             );

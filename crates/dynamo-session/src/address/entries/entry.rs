@@ -35,7 +35,7 @@ impl Place {
 
 /// A place with some layers.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Entry {
+pub struct HistoryEntry {
     /// The place.
     pub place: Place,
     /// The layers in the order in which Forward opens them. Each but the last has an earlier entry.
@@ -44,10 +44,10 @@ pub struct Entry {
     pub screen: String,
 }
 
-impl Entry {
+impl HistoryEntry {
     /// The first entry of a place.
-    pub fn of(place: Place) -> Entry {
-        Entry { place, layers: Vec::new(), screen: String::new() }
+    pub fn of(place: Place) -> HistoryEntry {
+        HistoryEntry { place, layers: Vec::new(), screen: String::new() }
     }
 
     /// How many entries of its place come before it.
@@ -66,15 +66,15 @@ impl Entry {
     }
 
     /// The entry of the same place at a smaller depth.
-    pub(super) fn up_to(&self, depth: usize) -> Entry {
+    pub(super) fn up_to(&self, depth: usize) -> HistoryEntry {
         if depth == 0 && self.depth() > 0 {
-            return Entry::of(self.place);
+            return HistoryEntry::of(self.place);
         }
-        Entry { layers: self.layers[..depth].to_vec(), ..self.clone() }
+        HistoryEntry { layers: self.layers[..depth].to_vec(), ..self.clone() }
     }
 
     /// Reads what [`fmt::Display`] has written.
-    pub fn parse(text: &str) -> Option<Entry> {
+    pub fn parse(text: &str) -> Option<HistoryEntry> {
         let (head, screen) = text.split_once('\n')?;
         let mut words = head.split(' ');
         let place = Place {
@@ -84,11 +84,11 @@ impl Entry {
         };
         let named = |word| NAMES.iter().find(|(name, _)| *name == word).map(|(_, layer)| *layer);
         let layers = words.map(named).collect::<Option<_>>()?;
-        Some(Entry { place, layers, screen: screen.into() })
+        Some(HistoryEntry { place, layers, screen: screen.into() })
     }
 }
 
-impl fmt::Display for Entry {
+impl fmt::Display for HistoryEntry {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Place { load, run, id } = self.place;
         write!(f, "{load} {run} {id}")?;

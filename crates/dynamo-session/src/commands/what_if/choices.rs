@@ -14,7 +14,7 @@ const MOST_LISTED: u8 = 7;
 
 /// A setting of the menu.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Row {
+pub struct SettingChoices {
     /// Its name.
     pub name: &'static str,
     /// The value that the request had.
@@ -31,7 +31,7 @@ pub struct Choice {
     /// What follows "What if": `R had been 3`.
     pub clause: String,
     /// What to replay with.
-    pub premise: WhatIf,
+    pub what_if: WhatIf,
 }
 
 /// A setting with a value.
@@ -49,7 +49,7 @@ pub(crate) enum Alternative {
 }
 
 /// The settings that have another possible value for a request of a run.
-pub fn menu(run: &SharedRun, request: RequestId) -> Vec<Row> {
+pub fn menu(run: &SharedRun, request: RequestId) -> Vec<SettingChoices> {
     let view = run.get().view_at(Moment::end_of(run.known_until()));
     Conditions::of(run, &view, request).map(|conditions| conditions.rows()).unwrap_or_default()
 }
@@ -80,7 +80,7 @@ impl Conditions {
         Some(Conditions { script: run.script().clone(), request, view, quorum, strictness })
     }
 
-    fn rows(&self) -> Vec<Row> {
+    fn rows(&self) -> Vec<SettingChoices> {
         use Alternative::{Handoff, LastWriteWins, N, R, ReadRepair, Sloppy, W};
         let (n, r, w) = self.quorum;
         let config = &self.view.settings.config;
@@ -102,8 +102,17 @@ impl Conditions {
         rows
     }
 
-    fn row(&self, name: &'static str, own: String, alternatives: Vec<Alternative>) -> Row {
-        Row { name, own, choices: alternatives.iter().filter_map(|it| self.choice(*it)).collect() }
+    fn row(
+        &self,
+        name: &'static str,
+        own: String,
+        alternatives: Vec<Alternative>,
+    ) -> SettingChoices {
+        SettingChoices {
+            name,
+            own,
+            choices: alternatives.iter().filter_map(|it| self.choice(*it)).collect(),
+        }
     }
 
     /// The choice of a value, unless the request has it already, or the run cannot have it.
@@ -111,11 +120,11 @@ impl Conditions {
         if self.has(alternative) {
             return None;
         }
-        let mut premise = self.premise(alternative);
-        premise.request = Some(self.request);
+        let mut what_if = self.what_if(alternative);
+        what_if.request = Some(self.request);
         // The two runs of traffic are named by their settings, which one request does not change.
-        let is_comparable = !premise.is_option || !has_workload(&self.script);
-        let is_possible = is_comparable && premise.apply(&self.script).is_ok();
+        let is_comparable = !what_if.is_option || !has_workload(&self.script);
+        let is_possible = is_comparable && what_if.apply(&self.script).is_ok();
         let (subject, value) = words(alternative);
         let clause = match (alternative, self.strictness) {
             // That quorum is sloppy already.
@@ -124,7 +133,7 @@ impl Conditions {
             }
             _ => format!("{subject} had been {value}"),
         };
-        is_possible.then_some(Choice { value, clause, premise })
+        is_possible.then_some(Choice { value, clause, what_if })
     }
 
     fn has(&self, alternative: Alternative) -> bool {
@@ -143,7 +152,7 @@ impl Conditions {
         }
     }
 
-    fn premise(&self, alternative: Alternative) -> WhatIf {
+    fn what_if(&self, alternative: Alternative) -> WhatIf {
         let (_, value) = words(alternative);
         let name = match alternative {
             Alternative::R(_) => "r",
@@ -155,25 +164,25 @@ impl Conditions {
             Alternative::Handoff(_) => "hinted-handoff",
             Alternative::NoGrace => "gc-grace",
         };
-        let premise = WhatIf::setting(name, &value);
+        let what_if = WhatIf::setting(name, &value);
         match alternative {
             _ if option_of(&self.script, self.request, name).is_some() => {
-                WhatIf { is_option: true, ..premise }
+                WhatIf { is_option: true, ..what_if }
             }
-            Alternative::R(needed) | Alternative::W(needed) => self.with_room_for(needed, premise),
-            _ => premise,
+            Alternative::R(needed) | Alternative::W(needed) => self.with_room_for(needed, what_if),
+            _ => what_if,
         }
     }
 
-    /// Completes the premise of an R or a W. If N is ever below the `needed` number, the request's
+    /// Completes the change of an R or a W. If N is ever below the `needed` number, the request's
     /// N holds from the start.
-    fn with_room_for(&self, needed: u8, mut premise: WhatIf) -> WhatIf {
+    fn with_room_for(&self, needed: u8, mut what_if: WhatIf) -> WhatIf {
         let first = self.script.setup.quorum.n();
         let lowers_n = |command: &Command| matches!(command, Command::Membership { change: Change::Replicas(n), .. } if *n < needed);
         if needed > first || self.script.lines.iter().any(|line| lowers_n(&line.command)) {
-            premise.fields.insert(0, ("n", self.quorum.0.to_string()));
+            what_if.fields.insert(0, ("n", self.quorum.0.to_string()));
         }
-        premise
+        what_if
     }
 }
 

@@ -1,4 +1,4 @@
-//! A premise as text, for a link to its replay. Each line has one item:
+//! A `WhatIf` as text, for a link to its replay. Each line has one item:
 //!
 //! ```text
 //! set r 2
@@ -72,21 +72,21 @@ impl WhatIf {
 
     /// Reads such a text. Whether its values suit a script shows only when it is applied.
     fn parse(text: &str) -> Option<WhatIf> {
-        let mut premise = WhatIf::default();
+        let mut what_if = WhatIf::default();
         for line in text.lines() {
             let (keyword, rest) = line.split_once(' ').unwrap_or((line, ""));
             match keyword {
                 "set" => {
                     let (name, value) = rest.split_once(' ')?;
-                    premise.fields.push((known_name(name)?, value.into()));
+                    what_if.fields.push((known_name(name)?, value.into()));
                 }
-                "omit" => premise.faults.push(rest.parse().ok()?),
-                "request" => premise.request = Some(request_named(rest)?),
-                "option" => premise.is_option = true,
+                "omit" => what_if.faults.push(rest.parse().ok()?),
+                "request" => what_if.request = Some(request_named(rest)?),
+                "option" => what_if.is_option = true,
                 _ => return None,
             }
         }
-        Some(premise).filter(|premise| !premise.is_empty())
+        Some(what_if).filter(|what_if| !what_if.is_empty())
     }
 }
 

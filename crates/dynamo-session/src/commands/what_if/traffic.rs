@@ -16,7 +16,7 @@ impl WhatIf {
         all.extend(["off", "on"].map(|state| WhatIf::setting("hinted-handoff", state)));
         all.push(WhatIf::last_write_wins(script.setup.config.versions != Versioning::Newest));
         all.extend(quorums(script));
-        all.retain(|premise| premise.differs_from(script) && premise.apply(script).is_ok());
+        all.retain(|what_if| what_if.differs_from(script) && what_if.apply(script).is_ok());
         all
     }
 }

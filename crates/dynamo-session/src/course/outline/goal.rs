@@ -12,12 +12,12 @@ use crate::trace::shared::SharedRun;
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Checklist {
     /// In the order in which they come true.
-    pub entries: Vec<Entry>,
+    pub entries: Vec<GoalCondition>,
 }
 
 /// A condition.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Entry {
+pub struct GoalCondition {
     /// What has to happen.
     pub phrase: Fragment,
     /// How narrow it can be: labels with their `dynamo-require` lines.
@@ -60,9 +60,9 @@ impl Outline {
             let chosen =
                 variants.iter().position(|it| it.1.iter().all(|line| lines.contains(&&**line)));
             lines.retain(|line| chosen.is_none_or(|at| variants[at].1.iter().all(|it| it != line)));
-            entries.push(Entry { phrase, variants, chosen, rank, is_first });
+            entries.push(GoalCondition { phrase, variants, chosen, rank, is_first });
         }
-        entries.extend(lines.into_iter().map(|line| Entry {
+        entries.extend(lines.into_iter().map(|line| GoalCondition {
             phrase:
                 describe(line, &run.get().script().setup).unwrap_or_else(|| Fragment::plain(line)),
             variants: vec![(String::new(), vec![line.into()])],

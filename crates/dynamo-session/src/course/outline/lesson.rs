@@ -12,7 +12,7 @@ use dynamo_sim::{Script, Setup};
 use super::graded::{self, GradedQuestion};
 use super::text::{escaped, first_paragraph};
 use super::{Choice, Outline, StepQuestion, StepRole, about, description, one_line};
-use crate::selection::look::Look;
+use crate::selection::arrangement::Arrangement;
 use crate::selection::step_view::StepView;
 use crate::trace::shared::SharedRun;
 
@@ -54,7 +54,8 @@ impl Outline {
         if let Some(end) = self.items.last().map(|it| it.stop.time + Duration::millis(1)) {
             script.until = Some(end.max(script.horizon()));
         }
-        let (mut body, mut look, mut counts) = (String::new(), Look::default(), [0; 3]);
+        let (mut body, mut arrangement, mut counts) =
+            (String::new(), Arrangement::default(), [0; 3]);
         for (first, last) in sections {
             let (item, question) = (&self.items[last], &self.items[last].question);
             let (count, stop) = (&mut counts[question.role as usize], item.stop);
@@ -70,8 +71,8 @@ impl Outline {
             };
             paragraph(&mut body, "## ", &heading);
             paragraph(&mut body, "", text);
-            if std::mem::replace(&mut look, item.look) != item.look {
-                block(&mut body, "dynamo-view", &view_block(look));
+            if std::mem::replace(&mut arrangement, item.arrangement) != item.arrangement {
+                block(&mut body, "dynamo-view", &view_block(arrangement));
             }
             let mut act = String::new();
             if question.role == StepRole::Exercise {
@@ -122,7 +123,7 @@ impl Outline {
         let title = if lesson.title == UNTITLED { "" } else { &lesson.title };
         let about = about(title, &first_paragraph(&lesson.about));
         let run = SharedRun::play(Script { about, ..lesson.script.clone() });
-        let old = Outline::of(&run, Look::default());
+        let old = Outline::of(&run, Arrangement::default());
         let (mut new, mut first) = (old.clone(), 0);
         for (index, (step, stop)) in lesson.steps.iter().zip(&stops).enumerate() {
             // Of several steps that end together, the last ones are left for the lesson's next steps.
@@ -141,7 +142,7 @@ impl Outline {
             let (item, view) = (&mut new.items[last], StepView::of(&lesson, index));
             item.caption =
                 first_paragraph(if role == StepRole::Watch { &step.text } else { &step.after });
-            item.look = Look { view: view.tab, ..Look::of(view.mode) };
+            item.arrangement = Arrangement { view: view.tab, ..Arrangement::of(view.mode) };
             item.question = StepQuestion {
                 role,
                 prompt: if role == StepRole::Watch {
@@ -165,9 +166,9 @@ impl Outline {
         // An automatic step inherits a look, so one that was just noted may have to be overridden.
         let script = new.annotated(&old, &run);
         run.annotate(&script);
-        let script = new.annotated(&Outline::of(&run, Look::default()), &run);
+        let script = new.annotated(&Outline::of(&run, Arrangement::default()), &run);
         run.annotate(&script);
-        let again = Outline::of(&run, Look::default()).markdown(&run);
+        let again = Outline::of(&run, Arrangement::default()).markdown(&run);
         letters(&again).eq(letters(text)).then_some(script)
     }
 }
@@ -198,9 +199,9 @@ fn block(into: &mut String, language: &str, code: &str) {
     _ = writeln!(into, "\n```{language}\n{}\n```", code.trim_end());
 }
 
-fn view_block(look: Look) -> String {
-    let mode = format!("mode {}", look.mode.name());
-    match look.view {
+fn view_block(arrangement: Arrangement) -> String {
+    let mode = format!("mode {}", arrangement.mode.name());
+    match arrangement.view {
         None => mode,
         Some(Tab::Load) => mode + "\nchart hashing",
         Some(Tab::Traffic) => mode + "\nchart latency",

@@ -52,7 +52,7 @@ impl Passage {
 
 /// A place with its text.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Entry {
+pub struct SearchEntry {
     /// Where it is.
     pub place: Place,
     /// The term, or the title of the section, chapter, lesson, kind of problem or example.
@@ -69,10 +69,10 @@ pub struct Entry {
     pub(super) is_exercise: bool,
 }
 
-impl Entry {
+impl SearchEntry {
     /// An entry whose passages are the sentences of a text, which has a paragraph on each line.
-    fn new(place: Place, title: &str, text: &str) -> Entry {
-        Entry {
+    fn new(place: Place, title: &str, text: &str) -> SearchEntry {
+        SearchEntry {
             place,
             title: title.into(),
             headings: vec![Passage::new(title)],
@@ -84,8 +84,8 @@ impl Entry {
     }
 
     /// A section of the article. Its heading is often a question, and its ID names the subject.
-    pub fn of_article(id: &str, title: &str, text: &str) -> Entry {
-        let mut entry = Entry::new(Place::Article(id.into()), title, text);
+    pub fn of_article(id: &str, title: &str, text: &str) -> SearchEntry {
+        let mut entry = SearchEntry::new(Place::Article(id.into()), title, text);
         entry.headings.push(Passage::new(id));
         entry
     }
@@ -96,17 +96,17 @@ impl Entry {
 }
 
 /// The entries of the glossary. A definition is short, so a hit quotes all of it.
-pub(super) fn glossary() -> Vec<Entry> {
+pub(super) fn glossary() -> Vec<SearchEntry> {
     let mut entries = Vec::new();
     for term in dynamo_lessons::glossary().unwrap_or_default() {
         let passages = vec![Passage::new(&paragraphs(&term.text))];
-        entries.push(Entry { passages, ..Entry::new(Place::Term, &term.name, "") });
+        entries.push(SearchEntry { passages, ..SearchEntry::new(Place::Term, &term.name, "") });
     }
     entries
 }
 
 /// The entries of the lessons, the tour, the examples and the practice problems.
-pub(super) fn course() -> Vec<Entry> {
+pub(super) fn course() -> Vec<SearchEntry> {
     let mut entries = Vec::new();
     for (index, listed) in lessons().iter().enumerate() {
         if let Some(Ok(lesson)) = dynamo_lessons::named(&listed.name) {
@@ -115,17 +115,20 @@ pub(super) fn course() -> Vec<Entry> {
     }
     for chapter in Chapter::all() {
         let row = chapter.row();
-        let mut entry =
-            Entry::new(Place::Chapter(chapter), row.heading, &english::capitalized(row.subjects));
+        let mut entry = SearchEntry::new(
+            Place::Chapter(chapter),
+            row.heading,
+            &english::capitalized(row.subjects),
+        );
         let heading = format!("Tour, chapter {}: {}", chapter.number(), row.subjects);
         entry.headings.push(Passage::new(&heading));
         entries.push(entry);
     }
     for example in RUNS {
-        entries.push(Entry::new(Place::Example(example), example.title(), &example.about()));
+        entries.push(SearchEntry::new(Place::Example(example), example.title(), &example.about()));
     }
     for kind in ProblemKind::ALL {
-        let mut entry = Entry::new(Place::Practice(*kind), kind.title(), task(*kind));
+        let mut entry = SearchEntry::new(Place::Practice(*kind), kind.title(), task(*kind));
         entry.headings.push(Passage::new("Practice problems"));
         entries.push(entry);
     }
@@ -133,10 +136,14 @@ pub(super) fn course() -> Vec<Entry> {
 }
 
 /// An entry for each step and each review question. Options are left out, because most are false.
-fn steps(listed: &dynamo_lessons::Entry, number: usize, lesson: &Lesson) -> Vec<Entry> {
+fn steps(
+    listed: &dynamo_lessons::SyllabusEntry,
+    number: usize,
+    lesson: &Lesson,
+) -> Vec<SearchEntry> {
     let lesson_entry = |step: usize, text: &str, question: &str, answer: &[Block]| {
         let place = Place::Lesson { name: listed.name.clone(), number, step };
-        let mut entry = Entry::new(place, &lesson.title, text);
+        let mut entry = SearchEntry::new(place, &lesson.title, text);
         entry.headings.push(Passage::new(&english::capitalized(&listed.aim)));
         entry.question = Some(Passage::new(question));
         entry.conclusions = sentences(&paragraphs(answer));
@@ -150,13 +157,13 @@ fn steps(listed: &dynamo_lessons::Entry, number: usize, lesson: &Lesson) -> Vec<
         }
         let is_exercise = matches!(step.act, Act::Goal(_));
         let entry = lesson_entry(index, &text, &question(step), &step.after);
-        entries.push(Entry { is_exercise, ..entry });
+        entries.push(SearchEntry { is_exercise, ..entry });
     }
     for review in &lesson.questions {
         let prompt = paragraphs(review.prompt.get(..1).unwrap_or_default());
         // The prompt is both its text and its question. The review follows the last step.
         let entry = lesson_entry(lesson.steps.len(), &prompt, &prompt, &review.answer);
-        entries.push(Entry { is_exercise: true, ..entry });
+        entries.push(SearchEntry { is_exercise: true, ..entry });
     }
     entries
 }

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use super::entries::{Entry, Passage};
+use super::entries::{Passage, SearchEntry};
 use super::vocabulary::Vocabulary;
 use super::words::{self, Word};
 
@@ -51,8 +51,8 @@ impl Pattern {
     }
 
     /// Its inverse document frequency, in hundredths of a bit. `None` if no entry has it.
-    pub(crate) fn rarity(&self, entries: &[Entry]) -> Option<u32> {
-        let has_it = |entry: &&Entry| entry.all_passages().any(|passage| self.is_in(passage));
+    pub(crate) fn rarity(&self, entries: &[SearchEntry]) -> Option<u32> {
+        let has_it = |entry: &&SearchEntry| entry.all_passages().any(|passage| self.is_in(passage));
         let count = entries.iter().filter(has_it).count() as u128;
         if count == 0 {
             return None;
@@ -88,7 +88,7 @@ pub(crate) struct Query {
 }
 
 impl Query {
-    pub(crate) fn read(typed: &str, vocabulary: &Vocabulary, entries: &[Entry]) -> Query {
+    pub(crate) fn read(typed: &str, vocabulary: &Vocabulary, entries: &[SearchEntry]) -> Query {
         let mut query = Query { words: Vec::new(), missing: Vec::new(), corrections: Vec::new() };
         let mut words = Vec::new();
         for word in with_compounds(words::split(typed), vocabulary) {
@@ -181,7 +181,7 @@ fn forms(
     word: &Word,
     synonyms: Vec<Pattern>,
     vocabulary: &Vocabulary,
-    entries: &[Entry],
+    entries: &[SearchEntry],
 ) -> Vec<Form> {
     let is_complete = word.is_number() || (!word.is_filler && vocabulary.has(word));
     let pattern = if is_complete {

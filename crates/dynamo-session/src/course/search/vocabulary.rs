@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use dynamo_sim::script::edit_distance;
 
-use super::entries::Entry;
+use super::entries::SearchEntry;
 use super::words::{self, FILLERS, Word, stems};
 
 /// Most shorter words are one letter away from some other word.
@@ -26,10 +26,10 @@ pub(crate) struct Vocabulary {
 }
 
 impl Vocabulary {
-    pub(crate) fn new(entries: &[Entry]) -> Vocabulary {
+    pub(crate) fn new(entries: &[SearchEntry]) -> Vocabulary {
         let mut vocabulary =
             Vocabulary { counts: BTreeMap::new(), stems: BTreeSet::new(), synonyms: Vec::new() };
-        for passage in entries.iter().flat_map(Entry::all_passages) {
+        for passage in entries.iter().flat_map(SearchEntry::all_passages) {
             vocabulary.learn(&passage.words);
         }
         vocabulary.learn(&words::split(FILLERS));

@@ -6,7 +6,7 @@ use dynamo_sim::{Moment, Time};
 use itertools::Itertools;
 
 use super::speed::{Rate, SLOWEST, STILL_FRAME, Speed};
-use super::{Habits, Player, Watched};
+use super::{Player, Preferences, Watched};
 use crate::document::Document;
 use crate::document::activity::{Activity, is_captioned};
 use crate::trace::shared::SharedRun;
@@ -84,16 +84,22 @@ fn instants(run: &SharedRun, from: Time, until: Time) -> usize {
 impl Player {
     /// Schedules what is about to play, so that its first picture has its caption. One key takes
     /// that from a record, and responds sooner if it plans with the next frame.
-    pub(crate) fn prepare(&mut self, document: &Document, habits: &Habits, watched: &Watched) {
+    pub(crate) fn prepare(
+        &mut self,
+        document: &Document,
+        preferences: &Preferences,
+        watched: &Watched,
+    ) {
         let run = document.run_of(watched.side);
         self.drop_outdated_schedule(run, watched);
-        let is_due = self.is_playing() && !self.is_lagging() && habits.speed == Speed::Automatic;
+        let is_due =
+            self.is_playing() && !self.is_lagging() && preferences.speed == Speed::Automatic;
         if is_due
             && self.progress.is_none()
             && !self.waits_for_reader(&document.run)
             && !watched.shows_every_step()
         {
-            self.progress = self.plan(&runs(document, run), habits, watched);
+            self.progress = self.plan(&runs(document, run), preferences, watched);
         }
     }
 
@@ -101,7 +107,7 @@ impl Player {
     pub(crate) fn tick(
         &mut self,
         document: &Document,
-        habits: &mut Habits,
+        preferences: &mut Preferences,
         watched: &Watched,
         millis: f64,
     ) -> SharedRun {
@@ -112,18 +118,18 @@ impl Player {
         let run = document.run_of(watched.side).clone().known_to(soon);
         run.work_ahead(soon);
         if self.waits_for_reader(&run) {
-            self.read_on(&run, now, millis, habits.speed);
+            self.read_on(&run, now, millis, preferences.speed);
             return run;
         }
         let runs = runs(document, &run);
-        if habits.speed == Speed::Automatic
-            && let Some(moment) = self.follow_schedule(&runs, habits, watched, Some(millis))
+        if preferences.speed == Speed::Automatic
+            && let Some(moment) = self.follow_schedule(&runs, preferences, watched, Some(millis))
         {
             self.advance(moment, moment.time >= run.limit());
             return run;
         }
-        let run = self.play_at_rate(document, &runs, habits.speed, millis);
-        self.read_on(&run, now, millis, habits.speed);
+        let run = self.play_at_rate(document, &runs, preferences.speed, millis);
+        self.read_on(&run, now, millis, preferences.speed);
         run
     }
 
@@ -193,22 +199,24 @@ impl Player {
     pub(crate) fn still(
         &mut self,
         document: &Document,
-        habits: &mut Habits,
+        preferences: &mut Preferences,
         watched: &Watched,
     ) -> SharedRun {
         self.is_in_stills = true;
         let now = self.playhead();
         let run = document.run_of(watched.side).clone().known_to(now.time + Duration::millis(500));
         if self.waits_for_reader(&run) {
-            self.read_on(&run, now, STILL_FRAME.into(), habits.speed);
+            self.read_on(&run, now, STILL_FRAME.into(), preferences.speed);
             return run;
         }
-        if let Some(moment) = self.follow_schedule(&runs(document, &run), habits, watched, None) {
+        if let Some(moment) =
+            self.follow_schedule(&runs(document, &run), preferences, watched, None)
+        {
             self.advance(moment, moment.time >= run.limit());
             return run;
         }
-        let run = self.unscheduled_still(document, run, habits.speed);
-        self.read_on(&run, now, STILL_FRAME.into(), habits.speed);
+        let run = self.unscheduled_still(document, run, preferences.speed);
+        self.read_on(&run, now, STILL_FRAME.into(), preferences.speed);
         run
     }
 

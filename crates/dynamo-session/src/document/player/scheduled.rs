@@ -11,7 +11,7 @@ use dynamo_sim::trace::EventId;
 use super::authored::Authored;
 use super::schedule::{Click, Schedule, Showing};
 use super::speed::{Rate, STILL_FRAME};
-use super::{Habits, Player, Watched};
+use super::{Player, Preferences, Watched};
 use crate::trace::shared::SharedRun;
 
 /// A script is scheduled in parts of about so many cues and records, so that no frame stalls.
@@ -37,8 +37,8 @@ pub(super) struct Progress {
 
 impl Player {
     /// Makes what is playing an action of free play, which is quick once the user knows it.
-    pub(crate) fn begin_click(&mut self, habits: &Habits) {
-        self.click = self.stop().map(|_| Click { spent: 0.0, known: habits.seen.len() });
+    pub(crate) fn begin_click(&mut self, preferences: &Preferences) {
+        self.click = self.stop().map(|_| Click { spent: 0.0, known: preferences.seen.len() });
         self.progress = None;
     }
 
@@ -47,12 +47,13 @@ impl Player {
     pub(super) fn follow_schedule(
         &mut self,
         runs: &[SharedRun],
-        habits: &mut Habits,
+        preferences: &mut Preferences,
         watched: &Watched,
         millis: Option<f64>,
     ) -> Option<Moment> {
         self.drop_outdated_schedule(&runs[0], watched);
-        let mut progress = self.progress.take().or_else(|| self.plan(runs, habits, watched))?;
+        let mut progress =
+            self.progress.take().or_else(|| self.plan(runs, preferences, watched))?;
         let first = progress.beat;
         let moment = match millis {
             Some(millis) => progress.play(millis, &mut self.rate),
@@ -61,8 +62,8 @@ impl Player {
         for topic in
             progress.schedule.beats[first..progress.beat].iter().flat_map(|beat| &beat.topics)
         {
-            if !habits.seen.contains(topic) {
-                Rc::make_mut(&mut habits.seen).push(*topic);
+            if !preferences.seen.contains(topic) {
+                Rc::make_mut(&mut preferences.seen).push(*topic);
             }
         }
         if let (Some(click), None) = (&mut self.click, moment) {
@@ -89,7 +90,7 @@ impl Player {
     pub(super) fn plan(
         &self,
         runs: &[SharedRun],
-        habits: &Habits,
+        preferences: &Preferences,
         watched: &Watched,
     ) -> Option<Progress> {
         let (run, start) = (&runs[0], self.playhead());
@@ -122,7 +123,10 @@ impl Player {
             read: self.reading.read(run, start),
             last_text: self.reading.last_text.as_deref(),
             // The tour and lessons are watched once, so every caption is read.
-            seen: self.click.and_then(|click| habits.seen.get(..click.known)).unwrap_or_default(),
+            seen: self
+                .click
+                .and_then(|click| preferences.seen.get(..click.known))
+                .unwrap_or_default(),
             pace: self.stop().filter(|_| watched.mode == Mode::Key).map_or(1.0, |stop| stop.pace),
             is_action,
             is_request: self.stop().is_some_and(|stop| stop.awaited.is_only_requests()),

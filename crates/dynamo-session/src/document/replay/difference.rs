@@ -92,7 +92,7 @@ impl Replayed {
     }
 
     /// How the result or a disk of a turn differs, unless its latency is the larger difference. If
-    /// it has the premise's request, no other result counts.
+    /// it has the request that has raised the `WhatIf`, no other result counts.
     pub fn difference(&self, turn: &Turn) -> Option<Difference> {
         let clause = match &turn.refusals {
             [None, Some(why)] => format!("“{}” is refused: {why}", turn.label),
@@ -104,7 +104,7 @@ impl Replayed {
     }
 
     fn result(&self, turn: &Turn) -> Option<Difference> {
-        let requests = match self.premise.request {
+        let requests = match self.what_if.request {
             Some(id) if turn.requests.contains(&id) => &[id][..],
             _ => &turn.requests,
         };

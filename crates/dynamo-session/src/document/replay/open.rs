@@ -1,4 +1,4 @@
-//! The open replay: its premise, both runs once they are simulated, and the turn that is shown.
+//! The open replay: what it changes, both runs once they are simulated, and the turn that is shown.
 
 use std::rc::Rc;
 
@@ -12,7 +12,7 @@ use crate::trace::refusal::Refusal;
 /// The replay that is shown in place of the ring.
 #[derive(Clone, Debug, PartialEq)]
 pub struct OpenReplay {
-    premise: WhatIf,
+    what_if: WhatIf,
     /// Both runs and the answer, once they are simulated.
     pub result: Option<(Rc<Replayed>, ReplayVerdict)>,
     /// The index of the turn that is shown.
@@ -21,18 +21,18 @@ pub struct OpenReplay {
 
 impl OpenReplay {
     /// An empty replay, so that the page can respond before it is simulated.
-    pub(crate) fn new(premise: WhatIf) -> Self {
-        OpenReplay { premise, result: None, turn: 0 }
+    pub(crate) fn new(what_if: WhatIf) -> Self {
+        OpenReplay { what_if, result: None, turn: 0 }
     }
 
     /// The same replay with both runs, at the turn that its answer is about.
     pub(crate) fn simulated(&self, document: &Document) -> Result<OpenReplay, Refusal> {
-        let replayed = document.replayed(&self.premise)?;
+        let replayed = document.replayed(&self.what_if)?;
         if replayed.turns.is_empty() {
             return Err("There is nothing to replay yet. Put a key first.".into());
         }
         let [own, replay] = &replayed.runs;
-        if let Some(why) = why_replay_cannot_follow(replay, own, &self.premise) {
+        if let Some(why) = why_replay_cannot_follow(replay, own, &self.what_if) {
             return Err(why.into());
         }
         Ok(OpenReplay::of(replayed))
@@ -42,15 +42,15 @@ impl OpenReplay {
     pub(crate) fn of(replayed: Replayed) -> OpenReplay {
         let verdict = replayed.verdict();
         OpenReplay {
-            premise: replayed.premise.clone(),
+            what_if: replayed.what_if.clone(),
             turn: replayed.asked_turn().unwrap_or(verdict.turn()),
             result: Some((Rc::new(replayed), verdict)),
         }
     }
 
     /// What it changes.
-    pub fn premise(&self) -> &WhatIf {
-        &self.premise
+    pub fn what_if(&self) -> &WhatIf {
+        &self.what_if
     }
 
     /// Both runs, once they are simulated.

@@ -20,21 +20,21 @@ impl Replayed {
             let cause = Words::of(last, view).summary(&failure, usize::MAX)?;
             return Some(format!("{} in the replay too.", cause.capitalized()));
         }
-        let premise = &self.premise;
-        let changes_only = |setting, other| premise.changes(setting) && !premise.changes(other);
+        let what_if = &self.what_if;
+        let changes_only = |setting, other| what_if.changes(setting) && !what_if.changes(other);
         let has_counted_fallback =
             |account: &Account| !dynamo_explain::steps::counted_fallbacks(account).is_empty();
-        let reason = if !premise.faults().is_empty() {
+        let reason = if !what_if.faults().is_empty() {
             "The outcome does not depend on that fault alone."
         } else if changes_only("r", "w") && !accounts.iter().any(Account::is_get) {
             "R applies only to gets."
         } else if changes_only("w", "r") && accounts.iter().all(Account::is_get) {
             "W decides only when a put is acknowledged, and not which nodes store it."
-        } else if premise.changes("read-repair") {
+        } else if what_if.changes("read-repair") {
             "Read repair acts only after a get whose replies differ."
-        } else if premise.changes("versions") {
+        } else if what_if.changes("versions") {
             "The choice of versioning matters only when writes conflict."
-        } else if (premise.changes("mode") || premise.changes("hinted-handoff"))
+        } else if (what_if.changes("mode") || what_if.changes("hinted-handoff"))
             && !accounts.iter().any(has_counted_fallback)
         {
             "Enough replicas respond, so no fallback is needed."

@@ -38,7 +38,7 @@ impl Document {
             None => likely_to_matter(&self.run, view, request, conditions.quorum.0),
         };
         let changes_it = |choice: &Choice| {
-            self.outcomes(&choice.premise, until).is_some_and(|outcomes| {
+            self.outcomes(&choice.what_if, until).is_some_and(|outcomes| {
                 is_worth_offering(&outcomes, request, flag.is_some())
                     && outcomes.first_difference(&[request]).is_some()
             })
@@ -46,14 +46,14 @@ impl Document {
         likely.into_iter().filter_map(|it| conditions.choice(it)).find(changes_it)
     }
 
-    /// The results that the replay of a premise will show. Under traffic, those up to a time.
-    fn outcomes(&self, premise: &WhatIf, until: Time) -> Option<Outcomes> {
+    /// The results that the replay of a `WhatIf` will show. Under traffic, those up to a time.
+    fn outcomes(&self, what_if: &WhatIf, until: Time) -> Option<Outcomes> {
         let script = self.run.get().script().clone();
         if !has_workload(&script) {
-            return Some(self.replayed(premise).ok()?.outcomes());
+            return Some(self.replayed(what_if).ok()?.outcomes());
         }
         let replay =
-            SharedRun::begin(premise.apply(&script).ok()?, Time::ZERO, WORK_BEFORE_SHOWING);
+            SharedRun::begin(what_if.apply(&script).ok()?, Time::ZERO, WORK_BEFORE_SHOWING);
         let runs = [self.run.clone(), replay].map(|run| run.known_to(until));
         (!is_interrupted()).then(|| Outcomes::at(runs, until))
     }

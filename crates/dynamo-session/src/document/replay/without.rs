@@ -34,7 +34,7 @@ impl Document {
         let offer = |lines: &[usize]| Choice {
             value: String::new(),
             clause: faults::clause(&script, lines),
-            premise: WhatIf::without(lines.to_vec(), Some(request)),
+            what_if: WhatIf::without(lines.to_vec(), Some(request)),
         };
         let is_short = matches!(question, Question::Event(id) if id.0 < MOST_RECORDS);
         if !is_short || !(2..=MOST_TRIED).contains(&lines.len()) {
@@ -42,7 +42,7 @@ impl Document {
         }
 
         let matters = |lines: &[usize]| {
-            let replayed = self.replayed(&offer(lines).premise);
+            let replayed = self.replayed(&offer(lines).what_if);
             replayed.is_ok_and(|replayed| has_changed(&replayed.outcomes(), request))
         };
         let (needed, others): (Vec<usize>, Vec<usize>) =

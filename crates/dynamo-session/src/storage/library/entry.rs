@@ -29,7 +29,7 @@ const KINDS: [(DocumentKind, &str); 3] =
 
 /// A stored document.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Entry {
+pub struct StoredDocument {
     /// The revision of its runs or its text. The bookmark does not count.
     pub revision: Revision,
     /// When it was changed, in milliseconds since 1970, or 0 if that is unknown.
@@ -58,10 +58,10 @@ pub enum Content {
     Lesson(Box<Lesson>),
 }
 
-impl Entry {
+impl StoredDocument {
     /// A text of which nothing is known.
-    pub(super) fn unreadable(text: &str) -> Entry {
-        Entry {
+    pub(super) fn unreadable(text: &str) -> StoredDocument {
+        StoredDocument {
             revision: revision(text),
             changed: 0,
             kind: DocumentKind::Copy,
@@ -74,11 +74,11 @@ impl Entry {
         }
     }
 
-    pub(super) fn parse(stored: &str) -> Entry {
+    pub(super) fn parse(stored: &str) -> StoredDocument {
         let read = || {
             let (head, text) = stored.split_once('\n')?;
             let mut fields = head.split('\t');
-            Some(Entry {
+            Some(StoredDocument {
                 revision: fields.next()?.parse().ok()?,
                 changed: fields.next()?.parse().ok()?,
                 kind: fields.next().and_then(|name| KINDS.iter().find(|it| it.1 == name))?.0,
@@ -90,11 +90,12 @@ impl Entry {
                 text: text.into(),
             })
         };
-        read().unwrap_or_else(|| Entry::unreadable(stored))
+        read().unwrap_or_else(|| StoredDocument::unreadable(stored))
     }
 
     pub(super) fn print(&self) -> String {
-        let Entry { revision, changed, is_kept, is_begun, remark, details, text, .. } = self;
+        let StoredDocument { revision, changed, is_kept, is_begun, remark, details, text, .. } =
+            self;
         let (kind, title) = (KINDS[self.kind as usize].1, self.title.replace(['\t', '\n'], " "));
         format!(
             "{revision}\t{changed}\t{kind}\t{is_kept}\t{is_begun}\t{title}\t{remark}\t{details}\n{text}"

@@ -6,7 +6,9 @@
 
 use std::collections::BTreeSet;
 
-use super::{Entry, Library, Revision, SECOND_VERSION, Scope, Version, belongs_to, ids, name};
+use super::{
+    Library, Revision, SECOND_VERSION, Scope, StoredDocument, Version, belongs_to, ids, name,
+};
 
 /// Before an old ID: its entry.
 const OLD_ENTRY: &str = "document.";
@@ -41,15 +43,15 @@ impl Library {
         Some(imported_id(old_id, entry.revision))
     }
 
-    fn old_stored(&self, old_id: &str) -> Option<Entry> {
+    fn old_stored(&self, old_id: &str) -> Option<StoredDocument> {
         let text = self.storage.read(Scope::Browser, &format!("{OLD_ENTRY}{old_id}"))?;
-        Some(Entry::parse(&text))
+        Some(StoredDocument::parse(&text))
     }
 
     /// An old entry that the browser had refused. Its first line is the revision that it follows.
-    fn old_unstored(&self, old_id: &str) -> Option<Entry> {
+    fn old_unstored(&self, old_id: &str) -> Option<StoredDocument> {
         let text = self.storage.read(Scope::Tab, &format!("{OLD_ENTRY}{old_id}"))?;
-        Some(Entry::parse(text.split_once('\n')?.1))
+        Some(StoredDocument::parse(text.split_once('\n')?.1))
     }
 
     fn is_imported(&self, id: &str) -> bool {
@@ -64,7 +66,7 @@ impl Library {
     }
 
     /// The old entry that stands in for a document until that is copied.
-    pub(super) fn original(&self, id: &str) -> Option<Entry> {
+    pub(super) fn original(&self, id: &str) -> Option<StoredDocument> {
         let old_id = old_id(id).filter(|_| !self.is_imported(id))?;
         let entry = self.old_stored(old_id)?;
         (imported_id(old_id, entry.revision) == id).then_some(entry)
@@ -78,7 +80,7 @@ impl Library {
     }
 
     /// The old documents that have yet to be copied, by their new IDs.
-    pub(super) fn originals(&self, names: &[String]) -> Vec<(String, Entry)> {
+    pub(super) fn originals(&self, names: &[String]) -> Vec<(String, StoredDocument)> {
         let mut originals = Vec::new();
         for old_id in old_ids(names) {
             let Some(entry) = self.old_stored(old_id) else { continue };
@@ -146,7 +148,7 @@ impl Library {
     }
 
     /// Adds a run of the versions that had no library, and returns its ID.
-    pub(crate) fn import_run(&mut self, entry: Entry) -> String {
+    pub(crate) fn import_run(&mut self, entry: StoredDocument) -> String {
         // Versions 0.2.x import it under its revision. If they have, the user may since have edited
         // or deleted it there. So this mark is one of theirs.
         let old_id = entry.revision.to_string();
@@ -157,7 +159,7 @@ impl Library {
     }
 
     /// Adds an entry unless it was added before, and returns its ID.
-    fn import(&mut self, old_id: &str, entry: Entry) -> String {
+    fn import(&mut self, old_id: &str, entry: StoredDocument) -> String {
         let id = imported_id(old_id, entry.revision);
         if !self.is_imported(&id) && self.get(&id).is_none() {
             self.write(Some(&Version { id: id.clone(), revision: entry.revision }), entry);

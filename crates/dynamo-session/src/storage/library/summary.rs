@@ -7,7 +7,7 @@ use dynamo_sim::history::{BranchTree, Place, Saved};
 use dynamo_sim::script::OperationKind;
 use dynamo_sim::{Command, Script, Setup, english};
 
-use super::{Content, DocumentKind, Entry, revision};
+use super::{Content, DocumentKind, StoredDocument, revision};
 use crate::course::outline::{StepRole, graded};
 use crate::document::activity::Activity;
 use crate::session::Session;
@@ -72,16 +72,16 @@ fn labels(shared: &SharedRun) -> Vec<String> {
     shared.index().steps.all().iter().take(NAMING_STEPS + 1).map(label).collect()
 }
 
-impl Entry {
+impl StoredDocument {
     /// The entry of the open document.
-    pub fn of(session: &Session) -> Entry {
+    pub fn of(session: &Session) -> StoredDocument {
         let document = &session.document;
         if let Some(study) = document.custom_lesson() {
-            return Entry::of_lesson(study.source().unwrap_or_default(), &study.lesson);
+            return StoredDocument::of_lesson(study.source().unwrap_or_default(), &study.lesson);
         }
         let steps = document.run.index().steps.all();
         let mut labels = labels(&document.run).into_iter();
-        let entry = Entry::of_run(session.autosave(), &document.activity, &mut labels);
+        let entry = StoredDocument::of_run(session.autosave(), &document.activity, &mut labels);
         let items =
             if entry.text.contains(" part=") { session.outline().items } else { Vec::new() };
         let count = |role| items.iter().filter(|it| it.question.role == role).count();
@@ -96,14 +96,14 @@ impl Entry {
             (branches, "branch", "branches"),
         ];
         let kind = if predictions + exercises + questions > 0 { "Lesson" } else { "Run" };
-        Entry { details: details(kind, &counts), ..entry }
+        StoredDocument { details: details(kind, &counts), ..entry }
     }
 
     /// The entry of a file, which is not simulated for it.
-    pub(crate) fn of_file(text: &str) -> Entry {
-        let unreadable = Entry::unreadable(text);
+    pub(crate) fn of_file(text: &str) -> StoredDocument {
+        let unreadable = StoredDocument::unreadable(text);
         match unreadable.content() {
-            Ok(Content::Lesson(lesson)) => Entry::of_lesson(text, &lesson),
+            Ok(Content::Lesson(lesson)) => StoredDocument::of_lesson(text, &lesson),
             Ok(Content::Run(saved)) => {
                 let activity = Some(Activity::of(&saved)).filter(|it| *it != Activity::Opened);
                 let (lines, branches) = (saved.script().lines, saved.tree.branches().len());
@@ -114,8 +114,9 @@ impl Entry {
                 );
                 let mut labels =
                     lines.iter().map(|it| it.command.to_string().chars().take(30).collect());
-                let entry = Entry::of_run(*saved, &activity.unwrap_or(Activity::Own), &mut labels);
-                Entry { details, text: text.into(), ..entry }
+                let entry =
+                    StoredDocument::of_run(*saved, &activity.unwrap_or(Activity::Own), &mut labels);
+                StoredDocument { details, text: text.into(), ..entry }
             }
             Err(_) => unreadable,
         }
@@ -128,31 +129,31 @@ impl Entry {
     }
 
     /// The entry of a text that was typed and not applied.
-    pub fn of_draft(text: &str) -> Entry {
+    pub fn of_draft(text: &str) -> StoredDocument {
         let title =
             text.lines().take(2).find_map(|it| it.strip_prefix("# ")).unwrap_or("Untitled").into();
-        Entry {
+        StoredDocument {
             kind: DocumentKind::Draft,
             title,
             details: "Draft, not applied".into(),
-            ..Entry::unreadable(text)
+            ..StoredDocument::unreadable(text)
         }
     }
 
-    fn of_lesson(text: &str, lesson: &Lesson) -> Entry {
+    fn of_lesson(text: &str, lesson: &Lesson) -> StoredDocument {
         let exercises = lesson.steps.iter().filter(|it| matches!(it.act, Act::Goal(_))).count();
         let details = details(
             "Lesson in Markdown",
             &[(lesson.steps.len(), "step", "steps"), (exercises, "exercise", "exercises")],
         );
-        Entry { title: lesson.title.clone(), details, ..Entry::unreadable(text) }
+        StoredDocument { title: lesson.title.clone(), details, ..StoredDocument::unreadable(text) }
     }
 
     fn of_run(
         saved: Saved,
         activity: &Activity,
         labels: &mut dyn Iterator<Item = String>,
-    ) -> Entry {
+    ) -> StoredDocument {
         let mut first: Vec<_> = (&mut *labels).take(NAMING_STEPS).collect();
         first.extend(labels.next().map(|_| "…".into()));
         let title = match saved.tree.trunk().title().filter(|it| !it.is_empty()) {
@@ -161,7 +162,7 @@ impl Entry {
             None => first.join(", "),
         };
         let is_own = *activity == Activity::Own;
-        Entry {
+        StoredDocument {
             title,
             changed: 0,
             kind: if is_own { DocumentKind::Own } else { DocumentKind::Copy },

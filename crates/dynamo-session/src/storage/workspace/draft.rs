@@ -4,7 +4,7 @@
 use super::{Workspace, showing};
 use crate::selection::tool::Tool;
 use crate::session::{Select, Session};
-use crate::storage::library::{Entry, Revision, Scope, Version, revision};
+use crate::storage::library::{Revision, Scope, StoredDocument, Version, revision};
 
 /// In the tab's storage: the revision that the draft began from, and its ID.
 pub(super) const DRAFT: &str = "opened-draft";
@@ -66,7 +66,7 @@ impl Workspace {
             Some(old) => (Some(old.version), old.origin),
             None => (None, self.origin(session, source)),
         };
-        let version = self.library.write(old_version.as_ref(), Entry::of_draft(&text));
+        let version = self.library.write(old_version.as_ref(), StoredDocument::of_draft(&text));
         self.keep(&format!("{ORIGIN}{}", version.id), &origin.print());
         self.show_draft(Some(Draft { text, version, origin }));
     }
@@ -87,7 +87,7 @@ impl Workspace {
 
     /// Adds the draft of a version without a library, which did not say what it was typed for.
     pub(super) fn import_draft(&mut self, text: String) {
-        let version = self.library.write(None, Entry::of_draft(&text));
+        let version = self.library.write(None, StoredDocument::of_draft(&text));
         self.show_draft(Some(Draft { text, version, origin: Origin::default() }));
     }
 
@@ -112,7 +112,7 @@ impl Workspace {
         let opened = if self.library.get(&origin.id).is_some() {
             self.open(session, &origin.id)
         } else if !origin.file.is_empty()
-            && let Ok(show) = showing(&Entry::of_file(&origin.file))
+            && let Ok(show) = showing(&StoredDocument::of_file(&origin.file))
         {
             session.reduce(Select::Tool(None)).reduce(show)
         } else {

@@ -12,7 +12,7 @@ use super::Workspace;
 use crate::document::Handle;
 use crate::document::activity::Activity;
 use crate::session::{Session, Stored};
-use crate::storage::library::{Content, DocumentKind, Entry, Scope, Version, revision};
+use crate::storage::library::{Content, DocumentKind, Scope, StoredDocument, Version, revision};
 
 /// A copy with this many branches is full, so that the user is far from the limit of a run.
 const MOST_BRANCHES: usize = 32;
@@ -20,7 +20,7 @@ const MOST_BRANCHES: usize = 32;
 /// The stored copy that an open document has joined, as it was then.
 struct EarlierCopy {
     id: String,
-    entry: Entry,
+    entry: StoredDocument,
     tree: Rc<BranchTree>,
 }
 

@@ -6,7 +6,7 @@ use dynamo_sim::transcript::RULE;
 use super::Workspace;
 use crate::document::activity::Activity;
 use crate::session::{Action, Author, Navigate, Select, Session, Stored};
-use crate::storage::library::{DocumentKind, Entry};
+use crate::storage::library::{DocumentKind, StoredDocument};
 
 /// Every release ignores it: as a comment in Markdown, and below the rule in a script.
 const MARK: &str = "\n<!-- editable -->";
@@ -28,7 +28,7 @@ pub fn of_session(session: &Session) -> String {
 }
 
 /// The file of a stored document, even if it cannot be read.
-pub fn of_entry(entry: &Entry) -> String {
+pub fn of_entry(entry: &StoredDocument) -> String {
     let is_authored = entry.is_kept && entry.kind != DocumentKind::Draft && entry.content().is_ok();
     if is_authored { marked(&entry.text) } else { entry.text.clone() }
 }
@@ -40,7 +40,7 @@ impl Workspace {
         if self.last.is_none() {
             return session.reduce(show);
         }
-        let (revision, mut all) = (Entry::of_file(text).revision, self.library.list());
+        let (revision, mut all) = (StoredDocument::of_file(text).revision, self.library.list());
         all.retain(|it| !it.status.is_deleted() && it.entry.kind != DocumentKind::Draft);
         if let Some(same) = all.iter().find(|it| it.entry.revision == revision) {
             return self.open(session, &same.id).reduce(Author::ShowQuestions);
@@ -55,7 +55,7 @@ impl Workspace {
         } else {
             session.reduce(show).reduce(Stored::MarkAsWork)
         };
-        let mut entry = Entry::of(&next);
+        let mut entry = StoredDocument::of(&next);
         if all.iter().any(|it| it.entry.title == entry.title) {
             entry.remark = "from a file".into();
         }

@@ -10,7 +10,7 @@ use super::{EDITING, FREE_PLAY, OPEN, Workspace};
 use crate::document::activity::Activity;
 use crate::document::route::Route;
 use crate::session::Session;
-use crate::storage::library::{Entry, Scope, revision};
+use crate::storage::library::{Scope, StoredDocument, revision};
 
 /// What versions 0.2.x call [`FREE_PLAY`].
 const OLD_FREE_PLAY: &str = "free-play";
@@ -98,7 +98,7 @@ impl Workspace {
         if text.is_empty() || text.parse().is_ok_and(is_blank) {
             return String::new();
         }
-        self.library.import_run(Entry::of_file(text))
+        self.library.import_run(StoredDocument::of_file(text))
     }
 
     /// Imports the keys of the versions without a library.

@@ -82,7 +82,7 @@ impl Workspace {
 pub(super) fn without_warning(session: Session, unstored: Unstored) -> Session {
     match &session.notice {
         Some(notice) if notice.unstored == Some(unstored) => {
-            session.reduce(Action::Quiet(notice.number))
+            session.reduce(Action::DismissNotice(notice.number))
         }
         _ => session,
     }

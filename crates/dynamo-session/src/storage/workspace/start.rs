@@ -10,7 +10,7 @@ use super::trial::TRIAL;
 use super::{EDITING, FREE_PLAY, OPEN, Work, Workspace, is_new_cluster, pointing_to, unreadable};
 use crate::course::study::Study;
 use crate::session::{Action, Navigate, Session, Stored};
-use crate::storage::library::{Content, Entry, Scope, Version};
+use crate::storage::library::{Content, Scope, StoredDocument, Version};
 
 /// In the tab's storage: the hash of the address when the page closed, then the file of what it
 /// showed. Of a stored document, only the bookmark is taken from there.
@@ -105,7 +105,7 @@ impl Workspace {
         // In earlier releases, whatever a tab had open was being edited.
         let editing = self.read(Scope::Tab, EDITING).unwrap_or(format!("{own} {open}"));
         // An unreadable document goes on to its error message, and is never written.
-        let is_closed = |id: &str, entry: &Entry| {
+        let is_closed = |id: &str, entry: &StoredDocument| {
             let is_editing = is_known_tab && editing.split(' ').any(|it| it == id);
             entry.is_kept && !is_editing && entry.content().is_ok()
         };
@@ -126,11 +126,16 @@ impl Workspace {
             Some((Some(id.to_string()), self.library.get(id).filter(|it| !is_closed(id, it))?))
         };
         let mut first = stored(open).filter(|_| returns);
-        if let Some(left) = shown.filter(|it| !it.1.is_empty()).map(|it| Entry::of_file(it.1)) {
+        if let Some(left) =
+            shown.filter(|it| !it.1.is_empty()).map(|it| StoredDocument::of_file(it.1))
+        {
             match &mut first {
                 Some((_, entry)) if entry.revision == left.revision => entry.text = left.text,
                 Some(_) => {}
-                None => first = Some((None, Entry { is_begun: was_own && left.is_begun, ..left })),
+                None => {
+                    first =
+                        Some((None, StoredDocument { is_begun: was_own && left.is_begun, ..left }))
+                }
             }
         }
         let is_own = match &first {

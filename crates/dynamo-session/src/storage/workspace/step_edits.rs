@@ -13,7 +13,7 @@ use crate::document::Handle;
 use crate::document::step_ids::{StepIds, StepLocation};
 use crate::document::unapplied::{StepEdit, StepEdits};
 use crate::session::{Action, Jump, Session, Stored, Unstored};
-use crate::storage::library::{Entry, Revision, Scope, Version, unsaved};
+use crate::storage::library::{Revision, Scope, StoredDocument, Version, unsaved};
 
 /// Before a document's ID. The tab has this key only while the browser refuses it.
 const EDITS: &str = "edits.";
@@ -88,7 +88,7 @@ impl Synced {
 
 /// The IDs of the steps as they are stored, which includes all stages of the playing action.
 fn stored_ids(session: &Session) -> Rc<StepIds> {
-    match session.rest() {
+    match session.next_turn() {
         Some(rest) => rest.document.step_ids().clone(),
         None if session.player.has_stages() && !session.document.step_edits().is_empty() => {
             session.reduce(Jump::ToResult).document.step_ids().clone()
@@ -203,7 +203,7 @@ impl Workspace {
         if latest.as_ref().is_some_and(|entry| entry.revision == version.revision) {
             return session;
         }
-        let mut entry = Entry::of(&session);
+        let mut entry = StoredDocument::of(&session);
         if latest.is_none() {
             return self.store(session, None, entry);
         }

@@ -40,14 +40,14 @@ pub(crate) fn beliefs(shown: &Shown, dispatch: &Dispatch, id: NodeId, node: &Nod
     if !accusers.is_empty() {
         rows.push(tag::hint(format!("{name} is suspected by {}.", shown.names().list(&accusers))));
     }
-    let (label, eyes) = match shown.eyes == Some(id) {
+    let (label, viewed_node) = match shown.viewed_node == Some(id) {
         true => ("Actual state".into(), None),
         false => (format!("See as {name}"), Some(id)),
     };
     html! {
         <section class="beliefs">
             { tag::heading(format!("What {name} believes")) }
-            { tag::button("link", label, dispatch.callback::<MouseEvent>(Select::Belief(eyes))) }
+            { tag::button("link", label, dispatch.callback::<MouseEvent>(Select::Belief(viewed_node))) }
             { list(rows) }
         </section>
     }

@@ -1,6 +1,6 @@
 //! "Choose N, R and W": the sortable table of all configurations.
 
-use dynamo_lab::tune::{Figure, Figures, Rating, Row, TuneInput, Tuning};
+use dynamo_lab::tune::{AdviceRow, Figure, Figures, Rating, TuneInput, Tuning};
 use itertools::Itertools;
 use yew::prelude::*;
 
@@ -34,7 +34,7 @@ pub(crate) fn table(tuning: &Tuning, order: &UseStateHandle<usize>, opener: &Ope
             </th>
         }
     };
-    let body = |row: &Row| {
+    let body = |row: &AdviceRow| {
         let (name, trial) = (row.configuration.to_string(), row.trial);
         let (opener, run, example, title) =
             (opener.clone(), trial.result.run.clone(), trial.example, name.clone());
@@ -79,7 +79,7 @@ fn cells(figures: &Figures, medians: &[Figure]) -> Html {
 }
 
 /// Rows without an estimate come last in both directions.
-fn key(row: &Row, column: usize, is_descending: bool) -> u64 {
+fn key(row: &AdviceRow, column: usize, is_descending: bool) -> u64 {
     let it = row.configuration;
     let key = match column {
         CONFIGURATION => Some(u64::from_be_bytes([0, 0, 0, 0, 0, it.n, it.r, it.w])),

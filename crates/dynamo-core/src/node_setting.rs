@@ -85,7 +85,7 @@ impl Interval {
 
 /// A setting and its new value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Knob {
+pub enum NodeSetting {
     /// A duration.
     Interval(Interval, Duration),
     /// [`Config::exchange_every`].
@@ -100,26 +100,26 @@ pub enum Knob {
 
 impl Config {
     /// Changes one setting.
-    pub fn turn(&mut self, knob: Knob) {
-        match knob {
-            Knob::Interval(interval, length) => *interval.of(self) = length,
-            Knob::ExchangeEvery(period) => self.exchange_every = period,
-            Knob::Detector(detector) => self.detector = detector,
-            Knob::Coordinator(choice) => self.coordinator = choice,
-            Knob::BackgroundSlices(slices) => self.background_slices = slices,
+    pub fn turn(&mut self, node_setting: NodeSetting) {
+        match node_setting {
+            NodeSetting::Interval(interval, length) => *interval.of(self) = length,
+            NodeSetting::ExchangeEvery(period) => self.exchange_every = period,
+            NodeSetting::Detector(detector) => self.detector = detector,
+            NodeSetting::Coordinator(choice) => self.coordinator = choice,
+            NodeSetting::BackgroundSlices(slices) => self.background_slices = slices,
         }
     }
 }
 
-impl fmt::Display for Knob {
+impl fmt::Display for NodeSetting {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Knob::Interval(interval, length) => write!(f, "{}={length}", interval.name()),
-            Knob::ExchangeEvery(None) => f.write_str("exchange-every=never"),
-            Knob::ExchangeEvery(Some(period)) => write!(f, "exchange-every={period}"),
-            Knob::Detector(detector) => write!(f, "detector={detector}"),
-            Knob::Coordinator(choice) => write!(f, "coordinator={choice}"),
-            Knob::BackgroundSlices(slices) => write!(f, "background-slices={slices}"),
+            NodeSetting::Interval(interval, length) => write!(f, "{}={length}", interval.name()),
+            NodeSetting::ExchangeEvery(None) => f.write_str("exchange-every=never"),
+            NodeSetting::ExchangeEvery(Some(period)) => write!(f, "exchange-every={period}"),
+            NodeSetting::Detector(detector) => write!(f, "detector={detector}"),
+            NodeSetting::Coordinator(choice) => write!(f, "coordinator={choice}"),
+            NodeSetting::BackgroundSlices(slices) => write!(f, "background-slices={slices}"),
         }
     }
 }

@@ -9,7 +9,7 @@ use crate::trace::shared::SharedRun;
 
 /// The mode of the stage and the view beside it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Look {
+pub struct Arrangement {
     /// What the stage is about.
     pub mode: Mode,
     /// The view, unless it is the default one of the mode.
@@ -18,41 +18,42 @@ pub struct Look {
     pub enlarged: Option<bool>,
 }
 
-impl Look {
+impl Arrangement {
     /// A mode with its default view.
-    pub const fn of(mode: Mode) -> Look {
-        Look { mode, view: None, enlarged: None }
+    pub const fn of(mode: Mode) -> Arrangement {
+        Arrangement { mode, view: None, enlarged: None }
     }
 
     /// The same mode, with a view beside the stage.
-    pub const fn with(self, view: Tab) -> Look {
-        Look { view: Some(view), ..self }
+    pub const fn with(self, view: Tab) -> Arrangement {
+        Arrangement { view: Some(view), ..self }
     }
 
     /// What a step remembers. An automatic step otherwise looks like the one before it.
-    pub fn of_step(run: &SharedRun, index: usize, base: Look) -> Option<Look> {
+    pub fn of_step(run: &SharedRun, index: usize, base: Arrangement) -> Option<Arrangement> {
         let (played, steps) = (run.get(), run.index().steps.all());
-        let noted = |step: &RunStep| Look::noted(&Note::of(&played, steps, step), base);
+        let noted = |step: &RunStep| Arrangement::noted(&Note::of(&played, steps, step), base);
         for step in steps[..=index].iter().rev() {
             // One click can begin two requests, and notes its look on only one of them.
             let began_together = |other: &&RunStep| {
                 [step.kind, other.kind] == [StepKind::Request; 2]
                     && other.start.time == step.start.time
             };
-            let look =
+            let arrangement =
                 noted(step).or_else(|| steps.iter().filter(began_together).take(2).find_map(noted));
-            if look.is_some() || !step.commands.is_empty() {
-                return look;
+            if arrangement.is_some() || !step.commands.is_empty() {
+                return arrangement;
             }
         }
         None
     }
 
     /// What a step's note asks for, if anything.
-    pub(crate) fn noted(note: &Note, base: Look) -> Option<Look> {
+    pub(crate) fn noted(note: &Note, base: Arrangement) -> Option<Arrangement> {
         let (mode, view) = (note.mode.unwrap_or(base.mode), Tab::named(&note.view));
-        let look = Look { view, ..Look::of(view.map_or(mode, |it| it.mode(mode))) };
-        (note.mode.is_some() || view.is_some()).then_some(look)
+        let arrangement =
+            Arrangement { view, ..Arrangement::of(view.map_or(mode, |it| it.mode(mode))) };
+        (note.mode.is_some() || view.is_some()).then_some(arrangement)
     }
 
     /// Makes a step's note ask for it.
@@ -61,7 +62,7 @@ impl Look {
     }
 
     /// The same, with the view on the stage.
-    pub const fn enlarged(self) -> Look {
-        Look { enlarged: Some(true), ..self }
+    pub const fn enlarged(self) -> Arrangement {
+        Arrangement { enlarged: Some(true), ..self }
     }
 }
