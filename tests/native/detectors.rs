@@ -2,6 +2,7 @@
 
 use dynamo_core::{Fact, NodeId};
 use dynamo_sim::{Run, Status, TraceEvent};
+use strum::VariantArray;
 
 use crate::execution::{USUAL, play, rows, status};
 
@@ -38,8 +39,9 @@ fn inv_f3_no_promise_rests_on_a_detector() {
     for seed in dynamo_seeds::seeds(150) {
         for detector in ["contrary", "erratic"] {
             let mut script = dynamo_sim::swarm::script(seed);
-            let all = dynamo_core::config::Detector::ALL;
-            let chosen = all.into_iter().find(|it| it.to_string() == detector).expect("a detector");
+            let all = dynamo_core::config::Detector::VARIANTS;
+            let chosen =
+                all.iter().copied().find(|it| it.to_string() == detector).expect("a detector");
             script.setup.config.detector = chosen;
             let verdict = dynamo_lab::judge(&script);
             for finding in verdict.findings {

@@ -4,6 +4,7 @@ use dynamo_core::{Duration, Key, NodeId, Operation, wire};
 use dynamo_sim::trace::Access;
 use dynamo_sim::{Moment, Run, Script, Status, Time, TraceEvent};
 use dynamo_testkit::run;
+use strum::VariantArray;
 
 pub fn play(setup: &str, lines: &str) -> Run {
     run(&format!("dynamo 1\nsetup {setup}\n{lines}until 20s\n"))
@@ -438,7 +439,7 @@ fn retries_over_a_lossy_network_and_write_buffers_lose_nothing_but_what_a_crash_
         let drawn: Script =
             format!("dynamo 1\nsetup {text} seed={seed}\n").parse().expect("a setup");
         script.setup = drawn.setup;
-        script.setup.driven = dynamo_sim::script::Driven::ALL[seed as usize % 2];
+        script.setup.driven = dynamo_sim::script::Driven::VARIANTS[seed as usize % 2];
         for finding in dynamo_lab::judge(&script).findings {
             assert_ne!(finding.status, Status::Violated, "seed {seed}: {finding}\n{script}");
         }

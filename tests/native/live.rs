@@ -9,6 +9,7 @@ use dynamo_sim::script::{COMMANDS, FIELDS, Line, Setting, Trigger};
 use dynamo_sim::trace::Ended;
 use dynamo_sim::view::NodeView;
 use dynamo_sim::{Command, Moment, Run, Setup, Status, Time, TraceEvent};
+use strum::VariantArray;
 
 use crate::execution::{assert_safe, play};
 
@@ -296,7 +297,7 @@ fn settings_that_change_all_the_time_break_no_guarantee() {
                 3 => NodeSetting::BackgroundSlices(1 + draw(200) as u16),
                 other => {
                     // A tombstone that lives for less than messages travel promises nothing.
-                    let interval = Interval::ALL[(other - 4) as usize];
+                    let interval = Interval::VARIANTS[(other - 4) as usize];
                     let is_life = interval == Interval::TombstoneLife;
                     let more = Duration::seconds(if is_life { 20 } else { 0 });
                     NodeSetting::Interval(

@@ -18,8 +18,8 @@ mod traffic;
 pub(crate) mod versions;
 mod walk;
 
+use dynamo_analysis::overview::Tab;
 use dynamo_analysis::pick::Pick;
-use dynamo_lessons::Tab;
 use dynamo_scene::svg::Picture;
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::Select;

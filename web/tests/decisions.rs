@@ -1,8 +1,8 @@
 //! What the central components decide before they draw.
 
+use dynamo_analysis::overview::Tab;
 use dynamo_analysis::pick::Pick;
 use dynamo_core::{ClientId, NodeId};
-use dynamo_lessons::Tab;
 use dynamo_scene::shape::Touch;
 use dynamo_session::commands::forms::{OperationForm, Verb};
 use dynamo_session::selection::panel::Panel;

@@ -13,6 +13,7 @@ use dynamo_session::tour::chapter::Chapter;
 use dynamo_session::tour::examples::RUNS;
 use dynamo_sim::script::{COMMANDS, SETTINGS, standard_term};
 use regex_lite::Regex;
+use strum::VariantArray;
 
 static INDEX: LazyLock<Index> = LazyLock::new(|| Index::new(&article()));
 
@@ -214,7 +215,7 @@ fn a_chapter_is_found_by_its_subjects_and_practice_by_its_kind() {
             assert!(names(subject).contains(&place), "{subject}: {:?}", names(subject));
         }
     }
-    for kind in ProblemKind::ALL {
+    for kind in ProblemKind::VARIANTS {
         assert_among_first(&format!("{} quiz", kind.title()), &format!("practice {}", kind.name()));
     }
 }

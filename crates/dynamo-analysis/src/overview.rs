@@ -17,11 +17,13 @@ mod reach;
 pub mod rebalance;
 mod rumour;
 pub mod shares;
+mod tab;
 
 use dynamo_core::message::Write;
 use dynamo_core::{ClientId, Key, NodeId};
 use dynamo_sim::View;
 use dynamo_sim::trace::Trace;
+use strum::{EnumString, IntoStaticStr, VariantArray};
 
 pub use availability::{Prediction, Predictions};
 pub use chronicle::Chronicle;
@@ -31,9 +33,11 @@ pub use outage::{Outage, Refuges, Risk};
 use rebalance::Rebalance;
 pub use rebalance::{Forecast, share, share_range};
 pub use rumour::{Belief, Reason, Rumour, Telling};
+pub use tab::Tab;
 
 /// What the stage is about.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, VariantArray, EnumString, IntoStaticStr)]
+#[strum(serialize_all = "lowercase", ascii_case_insensitive)]
 pub enum Mode {
     /// The versions of the focused key, and the requests for it.
     #[default]
@@ -45,17 +49,14 @@ pub enum Mode {
 }
 
 impl Mode {
-    /// All modes, in the order of their switch.
-    pub const ALL: [Mode; 3] = [Mode::Key, Mode::Keys, Mode::Gossip];
-
     /// Its name in links and lessons.
     pub fn name(self) -> &'static str {
-        ["key", "keys", "gossip"][self as usize]
+        self.into()
     }
 
     /// The mode with this name, in any case.
     pub fn named(name: &str) -> Option<Mode> {
-        Mode::ALL.into_iter().find(|it| it.name().eq_ignore_ascii_case(name))
+        name.parse().ok()
     }
 }
 

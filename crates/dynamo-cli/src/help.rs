@@ -9,6 +9,7 @@ use dynamo_sim::script::settings::Settings;
 use dynamo_sim::script::{
     COMMANDS, FIELDS, REQUEST_EXAMPLES, SETTINGS, SettingGroup, SettingSpec, standard_term,
 };
+use strum::VariantArray;
 
 pub const OVERVIEW: &str = r#"A script has one command per line. Save this as basket.txt, then `dynamo explain basket.txt`:
 
@@ -118,8 +119,8 @@ pub fn settings() -> String {
          or change it during the run, as in `set r=1`.\n",
     );
     text += &format!("\n{}", entry("`setup textbook` has other defaults:", &textbook()));
-    for (group, title) in SettingGroup::ALL {
-        text += &format!("\n# {title}\n\n");
+    for group in SettingGroup::VARIANTS {
+        text += &format!("\n# {}\n\n", group.title());
         text.extend(SETTINGS.iter().filter(|spec| spec.group == *group).map(setting));
     }
     text

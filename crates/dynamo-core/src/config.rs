@@ -4,6 +4,7 @@ use alloc::vec::Vec;
 use core::fmt;
 
 use serde::{Deserialize, Serialize};
+use strum::VariantArray;
 
 use crate::id::{Boot, NodeId};
 use crate::storage::{Engine, EngineKind, Recovery};
@@ -188,7 +189,19 @@ impl Config {
 }
 
 /// Which node of a key's preference list coordinates a write.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(
+    Clone,
+    Copy,
+    Debug,
+    Default,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    Serialize,
+    Deserialize,
+    VariantArray,
+)]
 pub enum CoordinatorChoice {
     /// The node that the client asked; the first of the list if that one is not in it (4.5).
     #[default]
@@ -199,16 +212,6 @@ pub enum CoordinatorChoice {
     Fastest,
     /// The node that the client asked, even if it is not in the list. Cassandra does so.
     Asked,
-}
-
-impl CoordinatorChoice {
-    /// Every choice.
-    pub const ALL: [CoordinatorChoice; 4] = [
-        CoordinatorChoice::Any,
-        CoordinatorChoice::First,
-        CoordinatorChoice::Fastest,
-        CoordinatorChoice::Asked,
-    ];
 }
 
 impl fmt::Display for CoordinatorChoice {
@@ -223,7 +226,19 @@ impl fmt::Display for CoordinatorChoice {
 }
 
 /// How a node detects that another is down (4.8.3).
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(
+    Clone,
+    Copy,
+    Debug,
+    Default,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    Serialize,
+    Deserialize,
+    VariantArray,
+)]
 pub enum Detector {
     /// A node that does not answer a request in time seems down until it answers again.
     #[default]
@@ -234,12 +249,6 @@ pub enum Detector {
     Contrary,
     /// Random, and different after every input. It shows the same.
     Erratic,
-}
-
-impl Detector {
-    /// Every choice.
-    pub const ALL: [Detector; 4] =
-        [Detector::Timeouts, Detector::Phi, Detector::Contrary, Detector::Erratic];
 }
 
 impl fmt::Display for Detector {

@@ -6,12 +6,26 @@
 use core::fmt;
 
 use serde::{Deserialize, Serialize};
+use strum::{IntoStaticStr, VariantArray};
 
 use crate::config::{Config, CoordinatorChoice, Detector};
 use crate::time::Duration;
 
 /// A duration in a [`Config`].
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    Serialize,
+    Deserialize,
+    VariantArray,
+    IntoStaticStr,
+)]
+#[strum(serialize_all = "kebab-case", const_into_str)]
 pub enum Interval {
     /// [`Config::answer_within`].
     AnswerWithin,
@@ -36,34 +50,9 @@ pub enum Interval {
 }
 
 impl Interval {
-    /// Every interval, in the order in which forms show them.
-    pub const ALL: [Interval; 10] = [
-        Interval::AnswerWithin,
-        Interval::ProbeEvery,
-        Interval::HintScanEvery,
-        Interval::GossipEvery,
-        Interval::TransferRetry,
-        Interval::FlushEvery,
-        Interval::RingPollEvery,
-        Interval::TombstoneLife,
-        Interval::ForegroundTarget,
-        Interval::HealthWindow,
-    ];
-
     /// The name in scripts.
     pub const fn name(self) -> &'static str {
-        match self {
-            Interval::AnswerWithin => "answer-within",
-            Interval::ProbeEvery => "probe-every",
-            Interval::HintScanEvery => "hint-scan-every",
-            Interval::GossipEvery => "gossip-every",
-            Interval::TransferRetry => "transfer-retry",
-            Interval::FlushEvery => "flush-every",
-            Interval::RingPollEvery => "ring-poll-every",
-            Interval::TombstoneLife => "tombstone-life",
-            Interval::ForegroundTarget => "foreground-target",
-            Interval::HealthWindow => "health-window",
-        }
+        self.into_str()
     }
 
     /// The setting itself.

@@ -3,6 +3,7 @@
 use core::fmt;
 
 use serde::{Deserialize, Serialize};
+use strum::VariantArray;
 
 use crate::collections::Set;
 use crate::id::NodeId;
@@ -109,7 +110,19 @@ impl Strictness {
 }
 
 /// What it means for a read that a replica has nothing. The paper does not say.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(
+    Clone,
+    Copy,
+    Debug,
+    Default,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    Serialize,
+    Deserialize,
+    VariantArray,
+)]
 pub enum NotFound {
     /// It counts toward R: Riak's `notfound_ok`.
     #[default]
@@ -120,11 +133,6 @@ pub enum NotFound {
     /// It does not count. The key is not found once a majority of the N replicas has nothing:
     /// Riak's `basic_quorum`.
     Majority,
-}
-
-impl NotFound {
-    /// Every choice.
-    pub const ALL: [NotFound; 3] = [NotFound::Counts, NotFound::Waits, NotFound::Majority];
 }
 
 impl fmt::Display for NotFound {
@@ -321,7 +329,7 @@ mod tests {
         #[test]
         fn a_count_stands_where_the_answers_for_its_places_say(
             all in 3u8..6, needed in 1u8..4, own in 0u8..3,
-            not_found in select(&NotFound::ALL[..]),
+            not_found in select(NotFound::VARIANTS),
             steps in vec((1u16..6, any::<bool>(), any::<bool>()), 0..14),
         ) {
             let demand = Demand { needed, strictness: Strictness::Primaries(own), not_found };

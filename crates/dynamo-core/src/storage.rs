@@ -30,6 +30,7 @@ use core::fmt;
 use core::ops::Bound;
 
 use serde::{Deserialize, Serialize};
+use strum::VariantArray;
 
 pub(crate) use apply::{Rules, Slots};
 use buffered::Buffered;
@@ -46,7 +47,7 @@ use crate::shared::Shared;
 use crate::versions::{Versioning, Versions};
 
 /// The storage engine of a node.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, VariantArray)]
 pub enum EngineKind {
     /// Stores each write at once.
     #[default]
@@ -55,11 +56,6 @@ pub enum EngineKind {
     Buffered,
     /// Appends each write to a log, with checksums.
     Log,
-}
-
-impl EngineKind {
-    /// Every engine.
-    pub const ALL: [EngineKind; 3] = [EngineKind::Memory, EngineKind::Buffered, EngineKind::Log];
 }
 
 impl fmt::Display for EngineKind {

@@ -21,6 +21,7 @@ use alloc::vec::Vec;
 use core::fmt;
 
 use serde::{Deserialize, Serialize};
+use strum::VariantArray;
 
 use clocks::{Clocks, Version};
 use dotted::Dotted;
@@ -34,7 +35,7 @@ use crate::time::LocalTime;
 use crate::wire::{self, Hash};
 
 /// How a cluster tells versions apart.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, VariantArray)]
 pub enum Versioning {
     /// Dotted version vector sets.
     #[default]
@@ -43,11 +44,6 @@ pub enum Versioning {
     Clocks,
     /// Last write wins.
     Newest,
-}
-
-impl Versioning {
-    /// Every mode.
-    pub const ALL: [Versioning; 3] = [Versioning::Dotted, Versioning::Clocks, Versioning::Newest];
 }
 
 impl fmt::Display for Versioning {

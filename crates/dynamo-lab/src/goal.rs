@@ -8,9 +8,11 @@ use dynamo_sim::script::{Line, MessageFault, MessageRef, OperationKind};
 use dynamo_sim::swarm::{FaultGroup, PutMix};
 use dynamo_sim::trace::{Ended, EventId, Record, Started};
 use dynamo_sim::{Command, Moment, Script, Setup, TraceEvent};
+use strum::{IntoStaticStr, VariantArray};
 
 /// A surprising event.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, VariantArray, IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
 pub enum Goal {
     /// A read returns less than an older write that had succeeded, though their R + W > N.
     StaleRead,
@@ -22,28 +24,14 @@ pub enum Goal {
     LostHint,
     /// A deletion has succeeded, and a later read returns what it had deleted. Repair will not remove
     /// the value, so the read is not merely stale.
+    #[strum(serialize = "risen-value")]
     ResurrectedValue,
 }
 
 impl Goal {
-    /// All of them.
-    pub const ALL: [Goal; 5] = [
-        Goal::StaleRead,
-        Goal::ThreeSiblings,
-        Goal::LostWrite,
-        Goal::LostHint,
-        Goal::ResurrectedValue,
-    ];
-
     /// Its name in texts.
     pub fn name(self) -> &'static str {
-        match self {
-            Goal::StaleRead => "stale-read",
-            Goal::ThreeSiblings => "three-siblings",
-            Goal::LostWrite => "lost-write",
-            Goal::LostHint => "lost-hint",
-            Goal::ResurrectedValue => "risen-value",
-        }
+        self.into()
     }
 
     /// The troubles that are known to lead to it.

@@ -11,6 +11,7 @@ use dynamo_sim::swarm::{FaultGroup, PutMix, script_with};
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{Moment, Run, Setup, Time, TraceEvent};
 use dynamo_testkit::play;
+use strum::VariantArray;
 
 fn ask(run: &Run, question: &Question) -> Diagnosis {
     let mut audit = Audit::new(&run.script().setup);
@@ -69,7 +70,7 @@ const CUT: &str = "cut n1 n2 n5 from n3 n4";
 #[test]
 fn every_counterexample_starts_with_its_root_cause() {
     for setup in [Setup::default().evenly_spaced(), Setup::default()] {
-        for goal in Goal::ALL {
+        for &goal in Goal::VARIANTS {
             let troubles = goal.usual_troubles().to_vec();
             let mut search = CounterexampleSearch::new(goal, setup.clone(), troubles, 1_000);
             search.step(u32::MAX);
@@ -193,9 +194,9 @@ fn in_random_runs_every_wrong_or_failed_result_has_a_root_cause() {
     let mut asked = 0;
     for seed in dynamo_seeds::seeds_with(300, &[5_522_502]) {
         let mut setup = Setup::default();
-        setup.config.versions = Versioning::ALL[seed as usize % 3];
+        setup.config.versions = Versioning::VARIANTS[seed as usize % 3];
         let mix = PutMix { without_context: 10, deletes: 10 };
-        let run = Run::new(script_with(&setup, &FaultGroup::ALL, mix, seed));
+        let run = Run::new(script_with(&setup, FaultGroup::VARIANTS, mix, seed));
         let mut audit = Audit::new(&setup);
         audit.follow(run.trace());
         let failures = run.trace().iter().filter_map(|(id, record)| match record.event {

@@ -7,6 +7,7 @@ use dynamo_lab::{Verdict, judge};
 use dynamo_sim::latency::Model;
 use dynamo_sim::swarm::FaultGroup;
 use dynamo_sim::{Run, Script, Setup};
+use strum::VariantArray;
 
 const BOUND: u32 = 1_000;
 
@@ -26,7 +27,7 @@ fn usual(goal: Goal, slice: u32) -> Option<Found> {
 
 #[test]
 fn every_goal_is_reached_within_the_bound_and_its_run_is_small() {
-    for goal in Goal::ALL {
+    for &goal in Goal::VARIANTS {
         let (found, tried) = search(goal, &Setup::default(), goal.usual_troubles(), 10_000);
         let found = found.unwrap_or_else(|| panic!("{} is not found", goal.name()));
         let script = &found.script;
@@ -85,7 +86,7 @@ fn a_search_that_is_stopped_has_what_it_has() {
 
 #[test]
 fn slices_of_any_size_find_the_same() {
-    for goal in Goal::ALL {
+    for &goal in Goal::VARIANTS {
         assert_eq!(usual(goal, 777), usual(goal, 1_000_000), "{}", goal.name());
     }
 }
@@ -102,9 +103,9 @@ fn on_a_perfect_network_without_troubles_no_read_is_stale() {
 #[test]
 fn where_the_last_write_wins_there_are_no_three_siblings() {
     let mut setup = Setup::default();
-    setup.config.versions = Versioning::ALL[2];
+    setup.config.versions = Versioning::VARIANTS[2];
     assert_eq!(setup.config.versions.to_string(), "lww");
-    assert_eq!(search(Goal::ThreeSiblings, &setup, &FaultGroup::ALL, 10_000), (None, BOUND));
+    assert_eq!(search(Goal::ThreeSiblings, &setup, FaultGroup::VARIANTS, 10_000), (None, BOUND));
 }
 
 #[test]

@@ -42,7 +42,6 @@ mod requirement;
 pub mod results;
 pub mod syllabus;
 mod syntax;
-mod tab;
 mod timed;
 pub mod trials;
 pub mod typed_clock;
@@ -57,7 +56,6 @@ pub use read::warnings;
 pub use syllabus::{
     Chapter, SyllabusEntry, glossary, named, read_glossary, source, syllabus, term,
 };
-pub use tab::Tab;
 
 /// Whether a text is meant as a lesson and not as a run: only a lesson has blocks of code.
 pub fn is_lesson(text: &str) -> bool {

@@ -1,11 +1,11 @@
 //! The live view that a step shows beside the ring. The first line of its block names the view, and
 //! each further line is an option. A block that only sets the mode of the stage needs no view.
 
-use dynamo_analysis::overview::Mode;
+use dynamo_analysis::overview::{Mode, Tab};
 use dynamo_core::Versioning;
 use dynamo_sim::{Command, Script};
 
-use crate::{Lesson, Tab};
+use crate::Lesson;
 
 const OPTIONS: &str = "expected a view option: mode key, mode keys, mode merkle, mode gossip, chart hashing, chart latency, clocks A vs B, \
     compare SETTING=VALUE, trees before-repair, traffic FIELD=VALUE ..., health off, \

@@ -10,12 +10,11 @@ pub mod why;
 
 use std::rc::Rc;
 
-use dynamo_analysis::overview::Mode;
+use dynamo_analysis::overview::{Mode, Tab};
 use dynamo_analysis::pick::Pick;
 use dynamo_core::{Key, NodeId};
 use dynamo_explain::steps::RunStep;
 use dynamo_lab::health::period::Period;
-use dynamo_lessons::Tab;
 use dynamo_merge::Draft;
 use dynamo_sim::Moment;
 

@@ -19,14 +19,13 @@ pub mod watch;
 
 use std::rc::Rc;
 
-use dynamo_analysis::overview::Mode;
+use dynamo_analysis::overview::{Mode, Tab};
 use dynamo_analysis::pick::Pick;
 use dynamo_analysis::quorums::{Counted, Quorums};
 use dynamo_analysis::requests::latest_request;
 use dynamo_core::{Key, NodeId, RequestId, Zone};
 use dynamo_explain::phrases::Names;
 use dynamo_explain::walkthrough::Highlight;
-use dynamo_lessons::Tab;
 use dynamo_sim::history::{BranchTree, Place};
 use dynamo_sim::trace::{Ended, EventId};
 use dynamo_sim::view::RequestView;

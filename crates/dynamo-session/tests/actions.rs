@@ -4,10 +4,10 @@
 use std::rc::Rc;
 
 use dynamo_analysis::condition::settling;
+use dynamo_analysis::overview::Tab;
 use dynamo_analysis::replicas::{ReplicaStatus, rows};
 use dynamo_analysis::requests::latest_request;
 use dynamo_core::NodeId;
-use dynamo_lessons::Tab;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::session::{Action, Clock, Jump, Playback, Select, Session};
 use dynamo_sim::reach;

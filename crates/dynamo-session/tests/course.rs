@@ -15,6 +15,7 @@ use dynamo_session::session::{Action, Session, Touring};
 use dynamo_session::shown::ring_data::{Frame, RingData};
 use dynamo_session::shown::{Shown, cover};
 use dynamo_session::tour::chapter::Chapter;
+use strum::VariantArray;
 
 use crate::integration::driver::{after, after_all, asked, caption, script, shown, view};
 
@@ -70,7 +71,7 @@ fn every_chapter_and_every_kind_of_problem_has_a_topic() {
     let names: Vec<&str> = lessons.iter().map(|entry| entry.name.as_str()).collect();
     assert!(Chapter::all().all(|chapter| names.contains(&chapter.first_lesson())));
     let set = drill::of(&names).expect("problems");
-    assert!(ProblemKind::ALL.iter().all(|kind| set.count(*kind) > 0));
+    assert!(ProblemKind::VARIANTS.iter().all(|kind| set.count(*kind) > 0));
     assert_eq!(drill::of(&["gossip"]), None);
 }
 

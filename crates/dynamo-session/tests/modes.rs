@@ -10,6 +10,7 @@ use dynamo_session::commands::presets::Preset;
 use dynamo_session::selection::topic::Topic;
 use dynamo_session::session::{Action, Jump, Navigate, Playback, Select, Session, UserInput};
 use itertools::Itertools;
+use strum::VariantArray;
 
 use super::driver::shapes::Picture;
 use super::driver::{Case, asked, caption, command, key, labels, opened, script, view, waited};
@@ -48,7 +49,9 @@ fn on_stage(session: &Session, id: &str) -> Vec<String> {
 
 #[test]
 fn choosing_a_mode_changes_nothing_in_the_run() {
-    for (from, to) in Topic::ALL.into_iter().cartesian_product(Topic::ALL) {
+    for (from, to) in
+        Topic::VARIANTS.iter().copied().cartesian_product(Topic::VARIANTS.iter().copied())
+    {
         let before = played(&["c1 put basket milk"], from);
         let after = before.reduce(Select::Topic(to));
         assert_eq!(after.selection.topic(), to);
@@ -63,7 +66,7 @@ fn choosing_a_mode_changes_nothing_in_the_run() {
 fn traffic_leaves_merkle_and_gossip_on_the_stage() {
     let start = |topic| played(&[], topic).reduce(command("workload rate=5")).selection.topic();
     assert_eq!(
-        Topic::ALL.map(start),
+        Topic::VARIANTS.iter().copied().map(start).collect_vec(),
         [Topic::AllKeys, Topic::AllKeys, Topic::Merkle, Topic::Gossip]
     );
 }
@@ -135,7 +138,7 @@ fn a_blocked_change_does_not_rest_on_gossip_that_spreads() {
 
 #[test]
 fn a_new_cluster_keeps_the_mode() {
-    for topic in Topic::ALL {
+    for &topic in Topic::VARIANTS {
         let new = played(&["c1 put basket milk"], topic).reduce(Navigate::Reset);
         assert_eq!((new.selection.topic(), view(&new).minted.len()), (topic, 0));
     }

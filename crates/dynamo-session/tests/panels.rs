@@ -1,10 +1,9 @@
 //! One panel is visible, and closing it returns to what it covered.
 
 use dynamo_analysis::causality::Question;
-use dynamo_analysis::overview::Mode;
+use dynamo_analysis::overview::{Mode, Tab};
 use dynamo_analysis::pick::Pick;
 use dynamo_core::NodeId;
-use dynamo_lessons::Tab;
 use dynamo_session::commands::what_if::WhatIf;
 use dynamo_session::selection::panel::Panel;
 use dynamo_session::selection::tool::Tool;

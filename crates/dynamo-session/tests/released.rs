@@ -1,8 +1,9 @@
 //! Links, files and names of released versions, as the page opens them.
 #![cfg(not(target_arch = "wasm32"))]
 
+use dynamo_analysis::overview::Tab;
 use dynamo_lab::health::period::Period;
-use dynamo_lessons::{Lesson, Tab};
+use dynamo_lessons::Lesson;
 use dynamo_merge::Draft;
 use dynamo_session::address::options::with_options;
 use dynamo_session::address::practice_link::seed_of;

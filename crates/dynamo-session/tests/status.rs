@@ -16,6 +16,7 @@ use dynamo_session::session::{Action, Clock, Jump, Playback, Select, Session, Us
 use dynamo_session::shown::watch::Watch;
 use dynamo_session::status::{ClusterStatus, Concern};
 use dynamo_sim::{Moment, Time};
+use strum::VariantArray;
 
 use crate::integration::driver::{
     after, after_all, animated, asked, clicked, command, script, submitted, view, waited,
@@ -184,7 +185,7 @@ fn recover_all_is_not_offered_again_while_it_plays() {
 fn recover_all_is_one_change_that_plays_within_the_limit_of_an_action() {
     let broken = clicked(&[PUT, "wipe n2", "pause n3", "c1 put user ada", "fill n5", "join n6"]);
     assert!(status(&broken).offers_recovery);
-    for mode in Mode::ALL {
+    for &mode in Mode::VARIANTS {
         let started = broken.reduce(Select::Mode(mode));
         let recovered = animated(&started, RECOVER);
         assert_eq!(summary(&recovered), HEALTHY);

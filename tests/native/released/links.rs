@@ -90,8 +90,8 @@ fn tune_links_keep_their_inputs() {
         for link in links.text.lines() {
             let inputs = Inputs::from_fragment(link).expect("a tune link").expect(link);
             for (name, text) in link.split('&').filter_map(|part| part.split_once('=')) {
-                let (input, ..) = TuneInput::ALL.iter().find(|it| it.1 == name).expect(name);
-                assert_eq!(inputs.text(*input), text, "{link}");
+                let input: TuneInput = name.parse().expect(name);
+                assert_eq!(inputs.text(input), text, "{link}");
             }
         }
     }

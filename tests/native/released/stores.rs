@@ -14,6 +14,7 @@ use dynamo_core::{
     Versions,
 };
 use dynamo_testkit::released::{Sample, samples};
+use strum::VariantArray;
 
 type Records = BTreeMap<Vec<u8>, Vec<u8>>;
 
@@ -42,8 +43,9 @@ impl ByteStore for InMemory<'_> {
 }
 
 fn stores() -> impl Iterator<Item = (Versioning, Sample)> {
-    Versioning::ALL
-        .into_iter()
+    Versioning::VARIANTS
+        .iter()
+        .copied()
         .flat_map(|mode| samples(&format!("engine/{mode}.hex")).map(move |sample| (mode, sample)))
 }
 

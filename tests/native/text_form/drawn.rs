@@ -16,6 +16,7 @@ use dynamo_sim::script::{
 };
 use dynamo_sim::{Command, Moment, Setup, Time};
 use proptest::prelude::*;
+use strum::VariantArray;
 
 fn node() -> impl Strategy<Value = NodeId> {
     (1u16..100).prop_map(NodeId)
@@ -51,19 +52,18 @@ fn interval() -> impl Strategy<Value = Duration> {
 }
 
 fn node_setting() -> impl Strategy<Value = NodeSetting> {
-    let intervals = proptest::sample::select(Interval::ALL.to_vec());
+    let intervals = proptest::sample::select(Interval::VARIANTS);
     prop_oneof![
         (intervals, interval()).prop_map(|(it, length)| NodeSetting::Interval(it, length)),
         proptest::option::of(interval()).prop_map(NodeSetting::ExchangeEvery),
-        proptest::sample::select(Detector::ALL.to_vec()).prop_map(NodeSetting::Detector),
-        proptest::sample::select(CoordinatorChoice::ALL.to_vec())
-            .prop_map(NodeSetting::Coordinator),
+        proptest::sample::select(Detector::VARIANTS).prop_map(NodeSetting::Detector),
+        proptest::sample::select(CoordinatorChoice::VARIANTS).prop_map(NodeSetting::Coordinator),
         (1u16..=10_000).prop_map(NodeSetting::BackgroundSlices),
     ]
 }
 
 fn not_found() -> impl Strategy<Value = NotFound> {
-    proptest::sample::select(NotFound::ALL.to_vec())
+    proptest::sample::select(NotFound::VARIANTS)
 }
 
 fn zone() -> impl Strategy<Value = Zone> {
@@ -127,13 +127,13 @@ pub fn layout() -> impl Strategy<Value = Setup> {
                 strategy,
                 tokens,
                 config: Config {
-                    coordinator: CoordinatorChoice::ALL[usize::from(strategy) - 1],
-                    detector: Detector::ALL[usize::from(strategy)],
+                    coordinator: CoordinatorChoice::VARIANTS[usize::from(strategy) - 1],
+                    detector: Detector::VARIANTS[usize::from(strategy)],
                     ..Config::default()
                 },
                 retries: strategy,
-                driven: Driven::ALL[usize::from(strategy) % 2],
-                not_found: NotFound::ALL[usize::from(strategy) - 1],
+                driven: Driven::VARIANTS[usize::from(strategy) % 2],
+                not_found: NotFound::VARIANTS[usize::from(strategy) - 1],
                 partitions: 1 << q,
                 zone_latency,
                 latencies,

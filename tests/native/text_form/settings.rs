@@ -6,8 +6,9 @@ use dynamo_core::node_setting::{Interval, NodeSetting};
 use dynamo_core::{BadConfig, Config, Duration};
 use dynamo_lab::experiment::{Axis, Experiment};
 use dynamo_sim::script::settings::Settings;
-use dynamo_sim::script::{SETTINGS, Setting, SettingGroup, SettingSpec};
+use dynamo_sim::script::{SETTINGS, Setting, SettingSpec};
 use dynamo_sim::{Command, ParseError, Script, Setup};
+use strum::VariantArray;
 
 /// Setups to try in turn, for values that need another setting.
 const CONTEXTS: [&str; 2] = ["", "zones=\"east: n1-n3, west: n4 n5\" n=4"];
@@ -126,7 +127,6 @@ fn every_setting_has_its_own_label_and_help_with_the_true_default() {
         let (name, help, default) = (spec.name, spec.help(), default(spec));
         assert!(names.insert(name), "{name} is declared twice");
         assert!(!spec.label().is_empty() && labels.insert(spec.label()), "the label of {name}");
-        assert!(SettingGroup::ALL.iter().any(|(group, _)| *group == spec.group), "{name}");
         assert!(help.contains("aper") || help.contains("efault"), "{name}: {help}");
         if let Some((_, stated)) = help.rsplit_once("efault: ") {
             assert!(stated.starts_with(&default), "{name}={default}: {help}");
@@ -138,7 +138,10 @@ fn every_setting_has_its_own_label_and_help_with_the_true_default() {
 #[test]
 fn an_invalid_config_is_detected_and_makes_the_setup_invalid() {
     let contradiction = |config| Setup { config, ..Setup::default() }.contradiction();
-    let zero = Interval::ALL.map(|interval| NodeSetting::Interval(interval, Duration::ZERO));
+    let zero = Interval::VARIANTS
+        .iter()
+        .copied()
+        .map(|interval| NodeSetting::Interval(interval, Duration::ZERO));
     let others =
         [NodeSetting::ExchangeEvery(Some(Duration::ZERO)), NodeSetting::BackgroundSlices(0)];
     for node_setting in zero.into_iter().chain(others) {

@@ -17,11 +17,12 @@ use dynamo_sim::script::Workload;
 use dynamo_sim::swarm::{FaultGroup, PutMix, script_with};
 use dynamo_sim::{Command, Moment, Script, Setup};
 use dynamo_speed::Measured;
+use strum::VariantArray;
 
 /// Five nodes, about 200 operations by four clients, and every kind of trouble.
 fn world(seed: u64) -> Script {
     let habits = PutMix { without_context: 10, deletes: 10 };
-    let mut script = script_with(&Setup::default(), &FaultGroup::ALL, habits, seed);
+    let mut script = script_with(&Setup::default(), FaultGroup::VARIANTS, habits, seed);
     let length = Duration::seconds(2);
     let load = Workload { clients: 4, rate: 100, keys: 20, length, ..Workload::default() };
     script.insert(Moment::default(), Command::Workload(load));

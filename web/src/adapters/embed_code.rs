@@ -1,6 +1,7 @@
 //! The URL and the line of HTML that embed a run, a lesson or a practice set in another page.
 
-use dynamo_lessons::{Block, Tab, plain};
+use dynamo_analysis::overview::Tab;
+use dynamo_lessons::{Block, plain};
 use dynamo_session::course::outline;
 use dynamo_session::document::activity::is_captioned;
 use dynamo_session::selection::topic::Topic;

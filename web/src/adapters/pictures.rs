@@ -4,9 +4,9 @@
 use std::fmt::Write;
 use std::rc::Rc;
 
+use dynamo_analysis::overview::Tab;
 use dynamo_analysis::pick::Pick;
 use dynamo_explain::review::check_and_write_report;
-use dynamo_lessons::Tab;
 use dynamo_scene::layout::WIDTH;
 use dynamo_scene::svg;
 use dynamo_scene::svg::Picture;

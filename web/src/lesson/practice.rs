@@ -2,6 +2,7 @@
 
 use dynamo_lessons::practice::{MAX_PER_KIND, PracticeSet, ProblemKind};
 use dynamo_session::course::drill::UnfinishedSet;
+use strum::VariantArray;
 use yew::prelude::*;
 
 use super::onward;
@@ -58,7 +59,7 @@ pub(crate) fn PracticeForm(props: &PracticeFormProps) -> Html {
             </div>
             <fieldset>
                 <legend>{ "How many of each kind" }</legend>
-                { for ProblemKind::ALL.iter().map(row) }
+                { for ProblemKind::VARIANTS.iter().map(row) }
             </fieldset>
         </div>
     }

@@ -1,8 +1,8 @@
 //! The card with the selection or an explanation.
 
+use dynamo_analysis::overview::Tab;
 use dynamo_analysis::pick::Pick;
 use dynamo_core::NodeId;
-use dynamo_lessons::Tab;
 use dynamo_session::selection::panel::Panel;
 use dynamo_session::selection::why::WhySubject;
 use dynamo_session::session::{Action, Select, Session};

@@ -1,8 +1,8 @@
 //! What is in each region of the window. A region holds one part, so two parts cannot overlap.
 //! `shell.css` decides where the regions go.
 
+use dynamo_analysis::overview::Tab;
 use dynamo_analysis::pick::Pick;
-use dynamo_lessons::Tab;
 use dynamo_session::selection::panel::Panel;
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::Session;

@@ -1,9 +1,9 @@
 //! The list of tools. It repeats nothing that the header shows.
 
-use dynamo_analysis::overview::Mode;
-use dynamo_lessons::Tab;
+use dynamo_analysis::overview::{Mode, Tab};
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Select, Touring};
+use strum::VariantArray;
 use yew::prelude::*;
 
 use super::header::{FREE_PLAY, use_free_play};
@@ -107,8 +107,8 @@ pub(crate) fn ToolList(props: &ToolListProps) -> Html {
             <label class="theme">
                 <span>{ "Theme" }</span>
                 <select class="input" onchange={on_theme_change}>
-                    { for Theme::ALL.iter().map(|it| html! {
-                        <option value={it.name()} selected={*it == **theme}>{ it.label() }</option>
+                    { for Theme::VARIANTS.iter().map(|it| html! {
+                        <option value={it.name()} selected={*it == **theme}>{ it.name() }</option>
                     }) }
                 </select>
             </label>

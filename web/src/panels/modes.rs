@@ -7,6 +7,7 @@ pub(super) mod ring;
 use dynamo_session::selection::topic::Topic;
 use dynamo_session::session::Select;
 use dynamo_session::shown::Shown;
+use strum::VariantArray;
 use yew::prelude::*;
 
 use crate::kit::fields::Choice;
@@ -28,9 +29,15 @@ pub(crate) struct ModesProps {
 pub(crate) fn Modes(ModesProps { topic, is_menu }: &ModesProps) -> Html {
     let dispatch = use_dispatch();
     if *is_menu {
-        let of = Topic::ALL.map(|topic| (topic.label(), topic.label())).to_vec();
+        let of = Topic::VARIANTS
+            .iter()
+            .copied()
+            .map(|topic| (topic.label(), topic.label()))
+            .collect::<Vec<_>>();
         let on_choose = move |label: String| {
-            if let Some(topic) = Topic::ALL.into_iter().find(|topic| topic.label() == label) {
+            if let Some(topic) =
+                Topic::VARIANTS.iter().copied().find(|topic| topic.label() == label)
+            {
                 dispatch.dispatch(Select::Topic(topic));
             }
         };
@@ -44,7 +51,7 @@ pub(crate) fn Modes(ModesProps { topic, is_menu }: &ModesProps) -> Html {
             </label>
         }
     };
-    html! { <div class="segments modes" role="radiogroup" aria-label="Mode">{ for Topic::ALL.map(segment) }</div> }
+    html! { <div class="segments modes" role="radiogroup" aria-label="Mode">{ for Topic::VARIANTS.iter().copied().map(segment) }</div> }
 }
 
 /// The props of [`ModeControls`].

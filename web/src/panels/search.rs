@@ -13,6 +13,7 @@ use dynamo_session::shown::Shown;
 use dynamo_sim::history::{Bookmark, PickName, Saved};
 use dynamo_sim::script::half_width;
 use dynamo_sim::swarm::FaultGroup;
+use strum::VariantArray;
 use yew::prelude::*;
 
 use crate::kit::fields::{Field, on_submit, on_type};
@@ -138,7 +139,7 @@ fn goals(form: &UseStateHandle<Form>) -> Html {
     html! {
         <fieldset class="cards">
             <legend>{ "Goal" }</legend>
-            { for Goal::ALL.iter().map(|goal| {
+            { for Goal::VARIANTS.iter().map(|goal| {
                 let (goal, is_chosen) = (*goal, *goal == form.goal);
                 let (title, sentence) = words::goal(goal);
                 let form = form.clone();
@@ -161,7 +162,7 @@ fn troubles(form: &UseStateHandle<Form>) -> Html {
     html! {
         <fieldset class="troubles">
             <legend>{ "Faults to inject" }</legend>
-            { for FaultGroup::ALL.iter().map(|trouble| {
+            { for FaultGroup::VARIANTS.iter().map(|trouble| {
                 let (title, sentence) = words::trouble(*trouble);
                 let is_chosen = form.troubles.contains(trouble);
                 let form = form.clone();

@@ -14,6 +14,7 @@ use dynamo_sim::script::{
     Line, SETTINGS, SettingGroup, SettingSpec, standard_term, unused_settings,
 };
 use dynamo_sim::{Command, Script};
+use strum::VariantArray;
 use yew::prelude::*;
 
 use crate::kit::fields::{Choice, Field, on_submit, on_type};
@@ -147,13 +148,13 @@ fn Form(FormProps { initial, current, members, has_steps }: &FormProps) -> Html 
     let rows = |specs: &[&'static SettingSpec]| -> Html {
         specs.iter().map(|spec| row(&draft, spec, is_found(spec), &on_focus)).collect()
     };
-    let section = |(group, title): &(SettingGroup, &'static str)| {
+    let section = |group: &SettingGroup| {
         let specs = SETTINGS.iter().filter(|it| it.group == *group && !COMMON.contains(&it.name));
         let specs: Vec<_> = specs.collect();
         let changed = specs.iter().filter(|spec| draft.is_changed(spec.name)).count();
         html! {
             <details class="fold settings-group" open={is_searching} hidden={!specs.iter().any(|spec| is_found(spec))}>
-                <summary>{ *title }<small>{ (changed > 0).then(|| format!("{changed} changed")) }</small></summary>
+                <summary>{ group.title() }<small>{ (changed > 0).then(|| format!("{changed} changed")) }</small></summary>
                 { rows(&specs) }
             </details>
         }
@@ -166,7 +167,7 @@ fn Form(FormProps { initial, current, members, has_steps }: &FormProps) -> Html 
             <p class="nothing" role="status">{ is_none_found.then_some("No setting has this label or keyword.") }</p>
             { rows(&common) }
             <div class="settings-row" hidden={!has_presets} onfocusin={on_focus.reform(|_| Some(PRESET))}>{ presets(&draft) }</div>
-            { for SettingGroup::ALL.iter().map(section) }
+            { for SettingGroup::VARIANTS.iter().map(section) }
         </form>
     };
     let errors = draft.errors.iter().filter_map(|(name, error)| {

@@ -15,7 +15,7 @@ mod teaching;
 
 use std::rc::Rc;
 
-use dynamo_lessons::Tab;
+use dynamo_analysis::overview::Tab;
 use dynamo_session::course::hand_in;
 use dynamo_session::course::predicted::Predicted;
 use dynamo_session::selection::tool::Tool;

@@ -1,11 +1,13 @@
 //! The colours of the page: light, dark, or as the system has them.
 
+use strum::{EnumString, IntoStaticStr, VariantArray};
 use yew::prelude::*;
 
 use crate::platform::{location, storage};
 
 /// A colour theme.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, VariantArray, EnumString, IntoStaticStr)]
+#[strum(serialize_all = "lowercase")]
 pub(crate) enum Theme {
     /// As the system has it.
     System,
@@ -18,30 +20,14 @@ pub(crate) enum Theme {
 const NAME: &str = "theme";
 
 impl Theme {
-    /// The choices.
-    pub(crate) const ALL: [Theme; 3] = [Theme::System, Theme::Light, Theme::Dark];
-
     /// Its name, also in the attribute of the document.
     pub(crate) fn name(self) -> &'static str {
-        match self {
-            Theme::System => "system",
-            Theme::Light => "light",
-            Theme::Dark => "dark",
-        }
+        self.into()
     }
 
     /// The theme with this name.
     pub(crate) fn named(name: &str) -> Option<Theme> {
-        Theme::ALL.into_iter().find(|theme| theme.name() == name)
-    }
-
-    /// Its label in the list of themes.
-    pub(crate) fn label(self) -> &'static str {
-        match self {
-            Theme::System => "system",
-            Theme::Light => "light",
-            Theme::Dark => "dark",
-        }
+        name.parse().ok()
     }
 
     /// The theme that the URL asks for: `?theme=dark`.

@@ -7,6 +7,7 @@ use dynamo_session::trace::search::Search;
 use dynamo_sim::Time;
 use dynamo_sim::trace::Condition;
 use dynamo_sim::trace::until::names;
+use strum::VariantArray;
 use yew::prelude::*;
 
 use crate::kit::fields::{on_choose, on_submit};
@@ -59,7 +60,7 @@ pub(crate) fn RunUntil(props: &RunUntilProps) -> Html {
         <form id="until" class="until" onsubmit={run} aria-label="Run until">
             <span aria-hidden="true">{ "Until" }</span>
             <select class="input until-what" aria-label="Event" onchange={choose}>
-                { for Group::ALL.into_iter().map(|group| html! {
+                { for Group::VARIANTS.iter().copied().map(|group| html! {
                     <optgroup key={group.title()} label={group.title()}>{ options(group, *name) }</optgroup>
                 }) }
             </select>

@@ -8,6 +8,7 @@ use dynamo_session::commands::quorum::counted_replicas;
 use dynamo_session::session::{Action, Select, UserInput};
 use dynamo_sim::script::{OperationCommand, OperationKind, Setting};
 use dynamo_sim::{Command, View, english};
+use strum::VariantArray;
 use yew::prelude::*;
 
 use super::bar::bar;
@@ -73,8 +74,8 @@ fn row(key: usize, name: String, [first, second]: [Html; 2]) -> Html {
 
 fn risks(view: &View, inventory: &Inventory, outage: &Outage, dispatch: &Dispatch) -> Html {
     let (n, mut rows) = (view.ring.replicas(view.founding.n()), Vec::new());
-    let most = Risk::ALL.iter().fold(0, |most, it| outage.count(*it).max(most));
-    for risk in Risk::ALL {
+    let most = Risk::VARIANTS.iter().fold(0, |most, it| outage.count(*it).max(most));
+    for &risk in Risk::VARIANTS {
         let keys = outage.count(risk);
         let name = match risk {
             Risk::Lost if keys > 0 => "lost for good".into(),

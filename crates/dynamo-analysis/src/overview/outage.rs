@@ -5,6 +5,7 @@ use std::cell::OnceCell;
 use dynamo_core::{ClientId, Key, NodeId};
 use dynamo_sim::View;
 use dynamo_sim::reach::are_all_open;
+use strum::VariantArray;
 
 use super::acknowledged::Refuge;
 use super::availability::Availability;
@@ -13,7 +14,7 @@ use super::reach::{Nodes, reachable};
 
 /// How many reachable nodes store a key's acknowledged writes, as a replica or as a hint. With
 /// siblings, the one with the fewest copies decides.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, VariantArray)]
 pub enum Risk {
     /// An acknowledged write is on no disk, reachable or not, and in no message.
     Lost,
@@ -32,17 +33,6 @@ pub enum Risk {
 }
 
 impl Risk {
-    /// All levels, the worst first.
-    pub const ALL: [Risk; 7] = [
-        Risk::Lost,
-        Risk::Stranded,
-        Risk::Unreachable,
-        Risk::Stale,
-        Risk::One,
-        Risk::Reduced,
-        Risk::Full,
-    ];
-
     fn of(spoke: &Spoke, reached: Nodes, n: u8) -> Self {
         let copies = |version: u32| {
             let holders = spoke.dots.iter().filter(|it| match it.state {

@@ -8,6 +8,7 @@ use crate::wire::BadContext;
 use alloc::collections::BTreeMap;
 use alloc::{format, vec};
 use proptest::prelude::*;
+use strum::VariantArray;
 
 const NOW: LocalTime = LocalTime(0);
 
@@ -139,7 +140,7 @@ fn p39_a_context_ahead_of_its_own_coordinator_is_rejected(kind: EngineKind) {
 
 #[test]
 fn a_context_with_a_counter_that_nobody_has_reached_is_rejected_whoever_it_is_of() {
-    for versions in Versioning::ALL {
+    for &versions in Versioning::VARIANTS {
         let mut disk = Engine::empty(EngineKind::Memory, versions, 10, boot(1));
         let (_, before) = update(&mut disk, &none(), 1);
         let others = Actor { boot: Boot { node: NodeId(9), nonce: 9 }, creation: 1 };

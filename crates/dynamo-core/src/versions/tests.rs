@@ -7,6 +7,7 @@ use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
 use alloc::{format, vec};
 use proptest::prelude::*;
+use strum::VariantArray;
 
 pub(crate) fn sibling(operation: u32) -> Sibling {
     let request = RequestId { client: ClientId(1), operation };
@@ -159,7 +160,7 @@ fn write_as(
 }
 
 fn any_mode() -> impl Strategy<Value = Versioning> {
-    proptest::sample::select(&Versioning::ALL[..])
+    proptest::sample::select(Versioning::VARIANTS)
 }
 
 /// Replays a history in any mode. The clients use the contexts of their answers. Every two steps
@@ -287,7 +288,7 @@ fn a_value_that_its_context_does_not_cover_is_not_read() {
 
 #[test]
 fn a_key_is_deleted_when_tombstones_are_all_there_is() {
-    for mode in Versioning::ALL {
+    for &mode in Versioning::VARIANTS {
         let mut versions = Versions::default();
         assert!(!versions.is_deleted(), "what was never written is not deleted");
         let none = CausalContext::default();

@@ -1,7 +1,9 @@
 //! What a run can be played on to, in words.
 
+use strum::VariantArray;
+
 /// What kinds of things can be waited for, in the order of a list.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, VariantArray)]
 pub enum Group {
     /// Clients and their operations.
     Operations,
@@ -18,16 +20,6 @@ pub enum Group {
 }
 
 impl Group {
-    /// All of them.
-    pub const ALL: [Group; 6] = [
-        Group::Operations,
-        Group::Hints,
-        Group::Failures,
-        Group::Repair,
-        Group::Members,
-        Group::Storage,
-    ];
-
     /// What stands over its part of a list.
     pub fn title(self) -> &'static str {
         match self {

@@ -10,6 +10,7 @@ use dynamo_sim::rate::Rate;
 use dynamo_sim::script::{MAX_NODES, Workload};
 use dynamo_sim::time::duration;
 use dynamo_sim::{Command, Script, View};
+use strum::{EnumString, IntoStaticStr, VariantArray};
 
 use super::{Configuration, Requirement, Requirements, parse};
 use crate::csv::decimal;
@@ -24,7 +25,8 @@ const MAX_DISK: Duration = Duration::millis(100);
 const MAX_TARGET: Duration = Duration::seconds(60);
 
 /// What fails.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
 pub enum Scenario {
     /// Nothing.
     None,
@@ -45,23 +47,36 @@ pub enum Scenario {
 }
 
 impl Scenario {
-    /// Those that the user can choose, each with its name in links and its label.
-    pub const ALL: &[(Scenario, &str, &str)] = &[
-        (Scenario::None, "none", "None"),
-        (Scenario::OneDown, "one-down", "One node down"),
-        (Scenario::TwoDown, "two-down", "Two nodes down"),
-        (Scenario::Partition, "partition", "Network partition"),
-        (Scenario::DataCentreLost, "data-centre-lost", "Data centre lost"),
+    /// The failures that a user can require a configuration to survive.
+    pub const CHOICES: [Scenario; 5] = [
+        Scenario::None,
+        Scenario::OneDown,
+        Scenario::TwoDown,
+        Scenario::Partition,
+        Scenario::DataCentreLost,
     ];
+
+    /// The failure's name in links and options.
+    pub fn name(self) -> &'static str {
+        self.into()
+    }
+
+    /// The failure's label in the list of choices.
+    pub fn choice_label(self) -> &'static str {
+        if self == Scenario::None { "None" } else { self.label() }
+    }
 
     /// Its heading in the grid.
     pub(super) fn label(self) -> &'static str {
         match self {
             Scenario::None => "Healthy",
+            Scenario::OneDown => "One node down",
+            Scenario::TwoDown => "Two nodes down",
+            Scenario::Partition => "Network partition",
+            Scenario::DataCentreLost => "Data centre lost",
             Scenario::Returning => "Node down and back",
             Scenario::LostDisk => "Lost disk",
             Scenario::Slow => "Slow node",
-            _ => Scenario::ALL[self as usize].2,
         }
     }
 
@@ -76,7 +91,8 @@ impl Scenario {
 }
 
 /// The database that the advice is for.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, VariantArray, IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
 pub enum System {
     /// Dynamo or Riak.
     Dynamo,
@@ -85,18 +101,29 @@ pub enum System {
 }
 
 impl System {
-    /// The name in links and the label of each.
-    pub const ALL: [(&str, &str); 2] =
-        [("dynamo", "Dynamo or Riak"), ("cassandra", "Cassandra or ScyllaDB")];
+    /// The system's name in links and options.
+    pub fn name(self) -> &'static str {
+        self.into()
+    }
+
+    /// The system's label in the form.
+    pub fn label(self) -> &'static str {
+        match self {
+            System::Dynamo => "Dynamo or Riak",
+            System::Cassandra => "Cassandra or ScyllaDB",
+        }
+    }
 }
 
 /// One of the inputs.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[expect(missing_docs, reason = "`ALL` has their labels")]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, VariantArray, EnumString, IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
+#[expect(missing_docs, reason = "`label` describes them")]
 pub enum TuneInput {
     Nodes,
     DataCentres,
     Delay,
+    #[strum(serialize = "p50")]
     Median,
     P99,
     Reads,
@@ -107,35 +134,39 @@ pub enum TuneInput {
     Require,
     Disk,
     MeasuredAt,
+    #[strum(serialize = "write-p50")]
     WriteMedian,
     WriteP99,
+    #[strum(serialize = "candidate")]
     Candidates,
 }
 
 impl TuneInput {
-    /// Each with its name in links and options, and its label.
-    pub const ALL: &[(TuneInput, &str, &str)] = &[
-        (TuneInput::Nodes, "nodes", "Nodes"),
-        (TuneInput::DataCentres, "data-centres", "Data centres"),
-        (TuneInput::Delay, "delay", "Delay (ms)"),
-        (TuneInput::Median, "p50", "p50 (ms)"),
-        (TuneInput::P99, "p99", "p99 (ms)"),
-        (TuneInput::Reads, "reads", "Reads (%)"),
-        (TuneInput::Failure, "failure", "Failure"),
-        (TuneInput::Target, "target", "Target (ms)"),
-        (TuneInput::Percentile, "percentile", "Percentile"),
-        (TuneInput::System, "system", "System"),
-        (TuneInput::Require, "require", "What must hold"),
-        (TuneInput::Disk, "disk", "Disk write (ms)"),
-        (TuneInput::MeasuredAt, "measured-at", "At N/R/W"),
-        (TuneInput::WriteMedian, "write-p50", "Write p50 (ms)"),
-        (TuneInput::WriteP99, "write-p99", "Write p99 (ms)"),
-        (TuneInput::Candidates, "candidate", "Candidates"),
-    ];
-
     /// Its name in links and options.
     pub fn name(self) -> &'static str {
-        TuneInput::ALL[self as usize].1
+        self.into()
+    }
+
+    /// The input's label in the form.
+    pub fn label(self) -> &'static str {
+        match self {
+            TuneInput::Nodes => "Nodes",
+            TuneInput::DataCentres => "Data centres",
+            TuneInput::Delay => "Delay (ms)",
+            TuneInput::Median => "p50 (ms)",
+            TuneInput::P99 => "p99 (ms)",
+            TuneInput::Reads => "Reads (%)",
+            TuneInput::Failure => "Failure",
+            TuneInput::Target => "Target (ms)",
+            TuneInput::Percentile => "Percentile",
+            TuneInput::System => "System",
+            TuneInput::Require => "What must hold",
+            TuneInput::Disk => "Disk write (ms)",
+            TuneInput::MeasuredAt => "At N/R/W",
+            TuneInput::WriteMedian => "Write p50 (ms)",
+            TuneInput::WriteP99 => "Write p99 (ms)",
+            TuneInput::Candidates => "Candidates",
+        }
     }
 }
 
@@ -260,10 +291,9 @@ impl Inputs {
                 self.reads = Rate::share(&percent).map_err(|_| "Enter a share from 0% to 100%.")?;
             }
             TuneInput::Failure => {
-                let found = Scenario::ALL.iter().find(|(_, name, _)| *name == text);
+                let found = Scenario::CHOICES.into_iter().find(|choice| choice.name() == text);
                 self.scenario = found
-                    .ok_or("Enter none, one-down, two-down, partition or data-centre-lost.")?
-                    .0;
+                    .ok_or("Enter none, one-down, two-down, partition or data-centre-lost.")?;
             }
             TuneInput::Percentile => {
                 self.percentile = match text.trim_start_matches('p') {
@@ -394,10 +424,10 @@ impl Inputs {
             TuneInput::Median => millis(self.median),
             TuneInput::P99 => millis(self.p99),
             TuneInput::Reads => decimal(self.read_share() * 100.0),
-            TuneInput::Failure => Scenario::ALL[self.scenario as usize].1.into(),
+            TuneInput::Failure => self.scenario.name().into(),
             TuneInput::Target => millis(self.target),
             TuneInput::Percentile => decimal(self.percentile as f64 / 10.0),
-            TuneInput::System => System::ALL[self.system as usize].0.into(),
+            TuneInput::System => self.system.name().into(),
             TuneInput::Require if self.required.is_empty() => "none".into(),
             TuneInput::Require => self.required.names(","),
             TuneInput::Disk => millis(self.disk),
@@ -418,10 +448,10 @@ impl Inputs {
     /// The fragment of a link: `tune&nodes=5&...`.
     pub fn fragment(&self) -> String {
         let mut fragment = String::from("tune");
-        for (input, name, _) in TuneInput::ALL {
+        for input in TuneInput::VARIANTS {
             let text = self.text(*input);
             if !text.is_empty() {
-                fragment.extend(["&", name, "=", &text]);
+                fragment.extend(["&", input.name(), "=", &text]);
             }
         }
         fragment
@@ -434,8 +464,8 @@ impl Inputs {
         let mut texts = Vec::new();
         for part in parts.filter(|part| !part.is_empty()) {
             let (name, text) = part.split_once('=').unwrap_or((part, ""));
-            match TuneInput::ALL.iter().find(|it| it.1 == name) {
-                Some((input, ..)) => texts.push((*input, text)),
+            match name.parse::<TuneInput>().ok() {
+                Some(input) => texts.push((input, text)),
                 None => return Some(Err(format!("“Choose N, R and W” has no input “{name}”."))),
             }
         }

@@ -11,7 +11,7 @@ use super::draw::Draw;
 use super::problem::{
     PracticeProblem, key, last_read, list, millis, nodes, run, strings, table, view_at,
 };
-use crate::Tab;
+use dynamo_analysis::overview::Tab;
 
 const RELATIONS: [&str; 3] = ["X descends from Y", "Y descends from X", "they are concurrent"];
 /// The time between two requests, in milliseconds.

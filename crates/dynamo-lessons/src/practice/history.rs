@@ -3,7 +3,7 @@
 use super::answer::{Part, ResponseKind};
 use super::draw::Draw;
 use super::problem::{PracticeProblem, key, last_read, list, millis, run, strings, table, view_at};
-use crate::Tab;
+use dynamo_analysis::overview::Tab;
 
 const VALUES: [&str; 5] = ["bread", "eggs", "jam", "milk", "tea"];
 const PUTS: usize = VALUES.len();

@@ -10,7 +10,7 @@ use super::draw::Draw;
 use super::problem::{
     Figure, PracticeProblem, Solution, key, list, millis, nodes, run, strings, table, view_at,
 };
-use crate::Tab;
+use dynamo_analysis::overview::Tab;
 
 const RULE: &str = "The ring has the positions 0 to 99, clockwise, and each node has two tokens.";
 

@@ -7,8 +7,9 @@ use dynamo_sim::trace::Ended;
 use dynamo_sim::{Moment, Run, Script, Time, TraceEvent, View};
 
 use super::answer::Part;
+use crate::Block;
 use crate::markdown::blocks;
-use crate::{Block, Tab};
+use dynamo_analysis::overview::Tab;
 
 /// A generated problem.
 #[derive(Clone, Debug, PartialEq)]

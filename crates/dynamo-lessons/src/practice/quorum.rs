@@ -9,7 +9,7 @@ use super::draw::Draw;
 use super::problem::{
     PracticeProblem, key, list, millis, nodes, results, run, strings, table, view_at,
 };
-use crate::Tab;
+use dynamo_analysis::overview::Tab;
 
 const OUTCOMES: [&str; 2] = ["succeeds", "fails"];
 /// The time for one request, in milliseconds. A coordinator may have to try every node.

@@ -2,6 +2,7 @@
 
 use std::fmt;
 use std::str::FromStr;
+use strum::{IntoStaticStr, VariantArray};
 
 use super::draw::Draw;
 use super::problem::{PracticeProblem, list};
@@ -11,7 +12,8 @@ use super::{clocks, history, placement, quorum};
 pub const MAX_PER_KIND: u8 = 8;
 
 /// A kind of problem.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, VariantArray, IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
 pub enum ProblemKind {
     /// The preference list of a key, with virtual nodes and a node down.
     PreferenceList,
@@ -26,24 +28,9 @@ pub enum ProblemKind {
 }
 
 impl ProblemKind {
-    /// All kinds, in the order of a set.
-    pub const ALL: &[ProblemKind] = &[
-        ProblemKind::PreferenceList,
-        ProblemKind::Membership,
-        ProblemKind::Clocks,
-        ProblemKind::Quorum,
-        ProblemKind::History,
-    ];
-
     /// Its name in links and gradebooks.
     pub fn name(self) -> &'static str {
-        match self {
-            ProblemKind::PreferenceList => "preference-list",
-            ProblemKind::Membership => "membership",
-            ProblemKind::Clocks => "clocks",
-            ProblemKind::Quorum => "quorum",
-            ProblemKind::History => "history",
-        }
+        self.into()
     }
 
     /// Its heading.
@@ -73,7 +60,7 @@ impl ProblemKind {
 
 /// How many problems of each kind are posed, written as `clocks:2,quorum:1`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct PracticeSet([u8; ProblemKind::ALL.len()]);
+pub struct PracticeSet([u8; ProblemKind::VARIANTS.len()]);
 
 impl Default for PracticeSet {
     /// One problem of each kind.
@@ -97,7 +84,7 @@ impl PracticeSet {
 
     /// The kind of each problem, and its index within that kind.
     pub fn entries(self) -> impl Iterator<Item = (ProblemKind, u8)> {
-        ProblemKind::ALL
+        ProblemKind::VARIANTS
             .iter()
             .flat_map(move |&kind| (0..self.count(kind)).map(move |it| (kind, it)))
     }
@@ -105,7 +92,7 @@ impl PracticeSet {
 
 impl fmt::Display for PracticeSet {
     fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let used = ProblemKind::ALL.iter().filter(|kind| self.count(**kind) > 0);
+        let used = ProblemKind::VARIANTS.iter().filter(|kind| self.count(**kind) > 0);
         let used: Vec<_> = used.map(|it| format!("{}:{}", it.name(), self.count(*it))).collect();
         to.write_str(&used.join(","))
     }
@@ -123,8 +110,8 @@ impl FromStr for PracticeSet {
         let mut set = PracticeSet([0; _]);
         for entry in text.split([',', ';', '+']).filter(|it| !it.trim().is_empty()) {
             let (name, count) = entry.split_once([':', '=']).unwrap_or((entry, "1"));
-            let (name, names) = (name.trim(), ProblemKind::ALL.iter().map(|it| it.name()));
-            let kind = ProblemKind::ALL.iter().find(|it| it.name() == name);
+            let (name, names) = (name.trim(), ProblemKind::VARIANTS.iter().map(|it| it.name()));
+            let kind = ProblemKind::VARIANTS.iter().find(|it| it.name() == name);
             let kind = *kind
                 .ok_or_else(|| format!("“{name}” is not a kind of problem; use {}", list(names)))?;
             let count =

@@ -4,6 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use dynamo_lessons::practice::{PracticeProblem, PracticeSet, ProblemKind};
+use strum::VariantArray;
 
 const SEEDS: u32 = 1_000;
 
@@ -226,7 +227,7 @@ fn a_set_is_read_from_a_link() {
 /// Links, printed keys and stored responses refer to a problem only by its seed.
 #[test]
 fn a_seed_keeps_its_problems() {
-    let answers = ProblemKind::ALL.iter().map(|kind| answers(&kind.problem(7, 1)).join("; "));
+    let answers = ProblemKind::VARIANTS.iter().map(|kind| answers(&kind.problem(7, 1)).join("; "));
     assert_eq!(
         answers.collect::<Vec<_>>(),
         [

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use dynamo_lessons::practice::{ProblemKind, ResponseKind};
 use dynamo_lessons::{Act, Answer, Lesson, plain};
+use strum::VariantArray;
 
 fn quizzes() -> Vec<(String, Vec<Answer>)> {
     let steps = crate::all_lessons().flat_map(|(name, lesson)| {
@@ -152,7 +153,7 @@ fn no_cue_earns_more_points_than_a_fixed_guess() {
 #[test]
 fn no_cue_solves_practice_problems() {
     const PROBLEMS: u32 = 100;
-    for kind in ProblemKind::ALL {
+    for kind in ProblemKind::VARIANTS {
         // An order or a clock cannot be guessed from the options, so only the rest is tried.
         let parts = |seed| -> Vec<Options> {
             let parts = kind.problem(seed, 0).parts.into_iter();

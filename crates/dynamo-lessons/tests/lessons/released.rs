@@ -1,8 +1,9 @@
 //! Practice sets and lesson files of earlier commits. Gradebooks and printed keys refer to them.
 
+use dynamo_analysis::overview::Tab;
 use dynamo_core::{Versioning, wire};
 use dynamo_lessons::practice::{PracticeProblem, PracticeSet};
-use dynamo_lessons::{Act, Lesson, LessonStep, Tab, ViewOption};
+use dynamo_lessons::{Act, Lesson, LessonStep, ViewOption};
 use dynamo_sim::{Moment, Run, Script, Setup};
 use dynamo_testkit::released::{sample, samples};
 

@@ -1,6 +1,6 @@
 //! The address of a page as the browser has it, and what that opens.
 
-use dynamo_lessons::Tab;
+use dynamo_analysis::overview::Tab;
 
 use super::options::{with_options, with_options_and_layers};
 use super::repair::Repaired;

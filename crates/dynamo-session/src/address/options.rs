@@ -5,10 +5,10 @@ mod layers;
 
 use std::fmt::{self, Display};
 
-use dynamo_analysis::overview::Mode;
+use dynamo_analysis::overview::{Mode, Tab};
 use dynamo_lab::health::period::Period;
-use dynamo_lessons::Tab;
 use dynamo_sim::trace::loads::has_workload;
+use strum::VariantArray;
 
 use crate::commands::what_if::WhatIf;
 use crate::commands::what_if::text::WORDS;
@@ -22,7 +22,7 @@ use crate::words::text;
 
 /// The action that selects a live view by its name.
 pub fn view(name: &str) -> Action {
-    let names = || Tab::ALL.map(Tab::name).join(", ");
+    let names = || Tab::VARIANTS.iter().copied().map(Tab::name).collect::<Vec<_>>().join(", ");
     let unknown = || {
         Action::Fail(format!(
             "There is no view “{}”. In the link, set view to one of: {}.",
@@ -43,7 +43,7 @@ pub fn mode(name: &str) -> Action {
     match Topic::named(name) {
         Some(Topic::Merkle) => Select::View(Tab::Merkle).into(),
         Some(topic) => Select::Mode(topic.arrangement().mode).into(),
-        None => Action::Fail(unknown("mode", name, &Topic::ALL.map(Topic::name))),
+        None => Action::Fail(unknown("mode", name, &Topic::names())),
     }
 }
 

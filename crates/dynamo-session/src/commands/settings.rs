@@ -1,8 +1,8 @@
 //! The values of the settings form, its search and its help.
 
 use dynamo_core::{Change, Strategy};
+use dynamo_sim::script::SettingSpec;
 use dynamo_sim::script::settings::Settings;
-use dynamo_sim::script::{SettingGroup, SettingSpec};
 use dynamo_sim::{Command, Setup, View};
 
 use super::forms::{self, SetupError};
@@ -111,9 +111,7 @@ pub fn matches(spec: &SettingSpec, query: &str) -> bool {
         for choice in spec.choices() {
             known += &format!(" {choice} {}", labels::choice(&choice));
         }
-        for (_, title) in SettingGroup::ALL.iter().filter(|(group, _)| *group == spec.group) {
-            known += &format!(" {title}");
-        }
+        known += &format!(" {}", spec.group.title());
     }
     // One letter is N, R or W, but two can be “DC”.
     if query.len() > 1 {

@@ -3,6 +3,7 @@
 
 use dynamo_lessons::SyllabusEntry;
 use dynamo_lessons::practice::{PracticeSet, ProblemKind};
+use strum::VariantArray;
 
 use super::progress::lessons;
 use super::results::Results;
@@ -27,7 +28,7 @@ fn kind(lesson: &str) -> Option<ProblemKind> {
 /// The drill for these lessons, if any of them has problems.
 pub fn of(lessons: &[&str]) -> Option<PracticeSet> {
     let empty =
-        ProblemKind::ALL.iter().fold(PracticeSet::default(), |set, kind| set.with(*kind, 0));
+        ProblemKind::VARIANTS.iter().fold(PracticeSet::default(), |set, kind| set.with(*kind, 0));
     let kinds = lessons.iter().filter_map(|lesson| kind(lesson));
     Some(kinds.fold(empty, |set, kind| set.with(kind, PROBLEMS))).filter(|set| *set != empty)
 }
@@ -56,9 +57,9 @@ impl UnfinishedSet {
 
     /// The kinds of its problems, by which the student knows it.
     pub fn name(&self) -> String {
-        let kinds = ProblemKind::ALL.iter().filter(|kind| self.set.count(**kind) > 0);
+        let kinds = ProblemKind::VARIANTS.iter().filter(|kind| self.set.count(**kind) > 0);
         let titles: Vec<&str> = kinds.map(|kind| kind.title()).collect();
-        if titles.len() == ProblemKind::ALL.len() {
+        if titles.len() == ProblemKind::VARIANTS.len() {
             return "All kinds of problems".into();
         }
         titles.join(", ")

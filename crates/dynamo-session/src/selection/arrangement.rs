@@ -1,9 +1,8 @@
 //! How a run is shown. Examples, lessons, steps and the tour all ask for one of these.
 
-use dynamo_analysis::overview::Mode;
+use dynamo_analysis::overview::{Mode, Tab};
 use dynamo_explain::steps::notes::Note;
 use dynamo_explain::steps::{RunStep, StepKind};
-use dynamo_lessons::Tab;
 
 use crate::trace::shared::SharedRun;
 

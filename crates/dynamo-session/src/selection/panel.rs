@@ -1,8 +1,8 @@
 //! Which panel is visible. An explanation covers an inspector, which covers a tool, which covers
 //! the view. What is covered stays as it was.
 
+use dynamo_analysis::overview::Tab;
 use dynamo_analysis::pick::Pick;
-use dynamo_lessons::Tab;
 
 use super::tool::Tool;
 use super::{Mode, Selection};

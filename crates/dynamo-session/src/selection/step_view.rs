@@ -1,7 +1,8 @@
 //! What a lesson's step asks the live views and the health chart to show.
 
+use dynamo_analysis::overview::Tab;
 use dynamo_core::Versioning;
-use dynamo_lessons::{Act, Lesson, Tab, ViewOption};
+use dynamo_lessons::{Act, Lesson, ViewOption};
 use dynamo_sim::{Command, Script, Setup};
 
 use crate::commands::what_if::WhatIf;

@@ -1,15 +1,16 @@
 //! The four modes of free play. Links and scripts store Merkle as a view, so it is no [`Mode`].
 
+use dynamo_analysis::overview::Tab;
 use dynamo_core::Key;
 use dynamo_explain::phrases::overview::mode_label;
-use dynamo_lessons::Tab;
 use dynamo_sim::Moment;
+use strum::VariantArray;
 
 use super::arrangement::Arrangement;
 use super::{Mode, Selection};
 
 /// What free play is about. The page calls it a mode.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, VariantArray)]
 pub enum Topic {
     /// Quorums, hints and vector clocks.
     #[default]
@@ -23,9 +24,6 @@ pub enum Topic {
 }
 
 impl Topic {
-    /// All topics, in the order of their switch.
-    pub const ALL: [Topic; 4] = [Topic::OneKey, Topic::AllKeys, Topic::Merkle, Topic::Gossip];
-
     /// Its name on the page.
     pub fn label(self) -> &'static str {
         self.mode().map_or(Tab::Merkle.label(), mode_label)
@@ -36,9 +34,14 @@ impl Topic {
         self.mode().map_or("merkle", Mode::name)
     }
 
+    /// The names of all topics.
+    pub(crate) fn names() -> Vec<&'static str> {
+        Topic::VARIANTS.iter().map(|topic| topic.name()).collect()
+    }
+
     /// The topic with this name, in any case.
     pub fn named(name: &str) -> Option<Topic> {
-        Topic::ALL.into_iter().find(|topic| topic.name().eq_ignore_ascii_case(name))
+        Topic::VARIANTS.iter().copied().find(|topic| topic.name().eq_ignore_ascii_case(name))
     }
 
     /// The topic that a mode and a view stand for.

@@ -1,10 +1,9 @@
 //! Changes what the user looks at.
 
-use dynamo_analysis::overview::Mode;
+use dynamo_analysis::overview::{Mode, Tab};
 use dynamo_analysis::pick::Pick;
 use dynamo_core::{ClientId, Key, NodeId};
 use dynamo_lab::health::period::Period;
-use dynamo_lessons::Tab;
 
 use super::Session;
 use crate::selection::tool::Tool;

@@ -1,11 +1,11 @@
 //! The moment that a run or a lesson is about, for a topic's card and for print.
 
 use dynamo_analysis::condition::settling::is_changing;
-use dynamo_analysis::overview::Mode;
+use dynamo_analysis::overview::{Mode, Tab};
 use dynamo_core::Key;
 use dynamo_core::collections::Set;
 use dynamo_explain::steps::StepSubject;
-use dynamo_lessons::{Act, Lesson, Tab};
+use dynamo_lessons::{Act, Lesson};
 use dynamo_sim::script::Trigger;
 use dynamo_sim::sliced::{Slicer, at_once};
 use dynamo_sim::{Moment, Run, Script, Time, View};

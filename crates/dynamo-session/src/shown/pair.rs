@@ -9,6 +9,7 @@ use dynamo_core::{Key, RequestId};
 use dynamo_sim::history::{Cursor, Place};
 use dynamo_sim::trace::tally::{Counter, differs_since};
 use dynamo_sim::{Moment, View};
+use strum::VariantArray;
 
 use crate::document::Comparison;
 use crate::session::Session;
@@ -166,5 +167,5 @@ fn counts(kept: &mut Vec<(SharedRun, AuditedTallies)>, of: &Inputs) -> Vec<Count
         counts: sides.map(|(tallies, _, events)| tallies.at(what, events)),
         since: differs_since(what, sides),
     };
-    Counter::ALL.map(count).to_vec()
+    Counter::VARIANTS.iter().copied().map(count).collect::<Vec<_>>()
 }

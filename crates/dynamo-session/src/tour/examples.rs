@@ -8,8 +8,7 @@
 //! Keep the name and the comments of a released example. With another comment, its saved copies
 //! would count as the user's own work.
 
-use dynamo_analysis::overview::Mode;
-use dynamo_lessons::Tab;
+use dynamo_analysis::overview::{Mode, Tab};
 use dynamo_sim::{Script, Time};
 
 use crate::selection::arrangement::Arrangement;

@@ -19,11 +19,10 @@ mod conflicts;
 mod facts;
 mod quorums;
 
-use dynamo_analysis::overview::Mode;
+use dynamo_analysis::overview::{Mode, Tab};
 use dynamo_core::node_setting::NodeSetting;
 use dynamo_core::{ClientId, Key, NodeId, RequestId, Strictness, Value};
 use dynamo_explain::steps::versions;
-use dynamo_lessons::Tab;
 use dynamo_sim::machine::MachineFault;
 use dynamo_sim::reach::is_running;
 use dynamo_sim::script::{ContextChoice, OperationCommand, OperationKind, Setting};

@@ -4,10 +4,12 @@ use dynamo_core::quorum::Quorum;
 use dynamo_lab::goal::Goal;
 use dynamo_sim::english;
 use dynamo_sim::swarm::FaultGroup;
+use strum::VariantArray;
 
 /// The allowed faults and the number of runs, shown while these settings are folded away.
 pub fn means(troubles: &[FaultGroup], bound: &str) -> String {
-    let names = FaultGroup::ALL.iter().filter(|it| troubles.contains(it)).map(|it| trouble(*it).0);
+    let names =
+        FaultGroup::VARIANTS.iter().filter(|it| troubles.contains(it)).map(|it| trouble(*it).0);
     let names: Vec<_> = names.collect();
     let names = if names.is_empty() { "No faults".to_string() } else { names.join(", ") };
     let bound: String = bound.trim().chars().take(12).collect();

@@ -11,6 +11,7 @@ use dynamo_session::shown::ring_data::{Frame, RingData};
 use dynamo_session::tour::chapter::Chapter;
 use dynamo_sim::Script;
 use dynamo_sim::trace::EventId;
+use strum::VariantArray;
 
 use super::{END, HANDOFF, messages};
 
@@ -124,7 +125,7 @@ fn the_fallbacks_of_a_batch_are_part_of_its_step() {
 
 #[test]
 fn a_departed_node_is_named_as_its_tile_says() {
-    for mode in Mode::ALL {
+    for &mode in Mode::VARIANTS {
         let name = words(&items(&with_keys("at 1s leave n5", mode), Size::default()), "stop.n5");
         let expected = String::from("n5: has left");
         assert!(name.starts_with(&expected) && !name.contains("0 keys"), "{name}");

@@ -6,6 +6,7 @@ use dynamo_session::host::figure;
 use dynamo_session::session::{Clock, Playback, Select, Session};
 use dynamo_session::tour::examples;
 use dynamo_session::trace::order::Way;
+use strum::VariantArray;
 
 use crate::integration::driver::recording::Recording;
 use crate::integration::driver::{Case, caption, opened};
@@ -69,7 +70,7 @@ fn first_simultaneous_and_short_captions_are_read_in_every_mode() {
          at 500ms crash n2\n# Another one follows at once.\nat 501ms crash n3\n\
          # Both return just before the end.\nat 1990ms restart n2\nat 1990ms restart n3\nat 4s get basket",
     ] {
-        for mode in Mode::ALL {
+        for &mode in Mode::VARIANTS {
             let _case = Case(format!("{script}\n{mode:?}"));
             let session = opened(&format!("setup textbook\n{script}\n")).reduce(Select::Mode(mode));
             assert_all_are_read(&session);

@@ -1,9 +1,8 @@
 //! All keys, Gossip and the Merkle view have the times of One key, for what they draw.
 
-use dynamo_analysis::overview::Mode;
+use dynamo_analysis::overview::{Mode, Tab};
 use dynamo_analysis::requests::trail::Trail;
 use dynamo_core::{Message, NodeId};
-use dynamo_lessons::Tab;
 use dynamo_scene::stage::Layer;
 use dynamo_session::commands::merkle::MerkleStep;
 use dynamo_session::commands::presets::Preset;

@@ -14,6 +14,7 @@ use dynamo_session::session::{Action, Jump, Playback, Select, Session, UserInput
 use dynamo_session::status::{ClusterProblem, Concern};
 use dynamo_sim::reach::{are_connected, is_running};
 use dynamo_sim::{Command, View};
+use strum::VariantArray;
 
 use super::at_rest::{on_page, texts};
 use super::status;
@@ -159,7 +160,7 @@ fn walk(seed: u64) -> Seen {
     let setting = dice.pick(&["", "read-repair=off", "hinted-handoff=off", other]);
     let (mut session, mut seen) = (with_setup(&format!("textbook {setting}")), Seen::new());
     for number in 0..CLICKS {
-        session = session.reduce(Select::Topic(dice.pick(&Topic::ALL)));
+        session = session.reduce(Select::Topic(dice.pick(Topic::VARIANTS)));
         let steps = [MerkleStep::MissWrite, MerkleStep::Wipe, MerkleStep::Compare];
         let action = match dice.below(10) {
             0 => Action::InTurn(UserInput::AddKeys(6)),

@@ -11,6 +11,7 @@ use dynamo_session::session::{
 use dynamo_session::shown::Shown;
 use dynamo_session::shown::health::Report;
 use dynamo_session::shown::ring_data::{Frame, RingData};
+use strum::VariantArray;
 
 use super::{PUT, TRAFFIC, healed, status};
 use crate::integration::answers::question;
@@ -47,7 +48,7 @@ fn a_tile_says_that_it_lacks_a_sibling_or_is_slow() {
         assert_eq!(texts(&healed, size, "lacks"), ["lacks C"]);
     }
     for size in [Size::new(390.0, 190.0), PHONE, Size::new(730.0, 300.0), Size::default()] {
-        for mode in Mode::ALL {
+        for &mode in Mode::VARIANTS {
             let texts = texts(&slow.reduce(Select::Mode(mode)), size, "node.n3");
             assert!(
                 texts.iter().any(|text| text.starts_with("slow")),

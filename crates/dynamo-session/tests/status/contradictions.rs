@@ -5,6 +5,7 @@ use dynamo_analysis::replicas::merged;
 use dynamo_core::NodeId;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::session::{Action, Jump, Navigate, Playback, Select, Session, UserInput};
+use strum::VariantArray;
 
 use super::agreement::{WIDE, assert_agrees};
 use super::at_rest::texts;
@@ -71,7 +72,7 @@ fn a_change_that_cannot_move_its_keys_waits_in_every_mode() {
         ("fill n4", "leave n1", "n4 has no room for the keys of n1."),
         ("cut n3 from n5", "leave n3", "n3 cannot send its keys to n5."),
     ] {
-        for mode in Mode::ALL {
+        for &mode in Mode::VARIANTS {
             let session = in_mode(mode, &[PUT, fault, leave]);
             assert!(caption(&session).ends_with(reason), "{mode:?}: {}", caption(&session));
             assert_eq!(status(&session).problems[1].detail, reason);

@@ -3,6 +3,7 @@
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::selection::topic::Topic;
 use dynamo_session::session::{Action, Playback, Select, Session};
+use strum::VariantArray;
 
 use super::{status, summary};
 use crate::integration::driver::{
@@ -32,7 +33,7 @@ fn it_gets_the_key_only_if_necessary_and_opens_the_merge_from_any_mode() {
         (&["c2 get pet", "c3 put pet fish"], 2),
         (&["c1 put city Oslo"], 1),
     ] {
-        for topic in Topic::ALL {
+        for &topic in Topic::VARIANTS {
             let before = after_all(&conflict().reduce(Select::Topic(topic)), lines);
             assert_eq!(summary(&before), "Replicas hold siblings of “pet”.");
             let pressed = after(&before, remedy(&before));

@@ -7,6 +7,7 @@ use dynamo_session::session::{Action, Jump, Playback, Select, Session};
 use dynamo_session::status::Concern;
 use dynamo_sim::trace::Wait;
 use dynamo_sim::{Command, Moment, Status};
+use strum::VariantArray;
 
 use super::at_rest::{PHONE, texts};
 use super::{RECOVER, TRAFFIC, status};
@@ -83,7 +84,7 @@ fn walk(seed: u64, setting: &str) -> Session {
     for number in 0..CLICKS {
         let action = click(&session, &mut dice, number);
         session = waited(&session.reduce(action).reduce(Jump::ToResult), 200);
-        texts(&session.reduce(Select::Mode(dice.pick(&Mode::ALL))), PHONE, "");
+        texts(&session.reduce(Select::Mode(dice.pick(Mode::VARIANTS))), PHONE, "");
     }
     session.reduce(command("workload off")).reduce(Playback::Pause)
 }

@@ -1,7 +1,6 @@
 //! A list of steps becomes a lesson file that students can solve, and that file a list again.
 
-use dynamo_analysis::overview::Mode;
-use dynamo_lessons::Tab;
+use dynamo_analysis::overview::{Mode, Tab};
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::course::outline::{Choice, Outline, StepRole};
 use dynamo_session::course::study::Reader;

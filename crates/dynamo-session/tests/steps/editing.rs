@@ -1,7 +1,6 @@
 //! Steps keep their order when they are inserted, edited, moved and deleted.
 
-use dynamo_analysis::overview::Mode;
-use dynamo_lessons::Tab;
+use dynamo_analysis::overview::{Mode, Tab};
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::session::{
     Action, Branching, Clock, Jump, Navigate, Playback, Select, Session, UserInput,

@@ -1,6 +1,7 @@
 //! Reads the arguments of commands that have more than a node.
 
 use dynamo_core::{Change, ClientId, Endpoint, Member, NotFound, RequestId, Zone};
+use strum::VariantArray;
 
 use super::command::{Command, ContextChoice, Cut, LinkCommand, OperationCommand, OperationKind};
 use super::error::ParseError;
@@ -250,7 +251,7 @@ fn operation_as_written(
             }
             Some(("not-found", choice)) if !is_write => {
                 let choice =
-                    one_of(&NotFound::ALL, choice).map_err(|it| words.error(&token, it))?;
+                    one_of(NotFound::VARIANTS, choice).map_err(|it| words.error(&token, it))?;
                 not_found = Some(choice);
             }
             None if value.is_some() && operation.via.is_none() => {

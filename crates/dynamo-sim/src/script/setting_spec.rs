@@ -1,6 +1,7 @@
 //! The declaration of a setting, and what is derived from the table of all declarations.
 
 use std::fmt;
+use strum::{IntoStaticStr, VariantArray};
 
 use super::print::Word;
 use super::setting::Setting;
@@ -10,7 +11,7 @@ use super::setup::Setup;
 use super::syntax::Input;
 
 /// The section of a form in which a setting appears.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, VariantArray, IntoStaticStr)]
 pub enum SettingGroup {
     /// The number of nodes and the seed.
     Cluster,
@@ -19,29 +20,25 @@ pub enum SettingGroup {
     /// Latency and message faults.
     Network,
     /// Failure detection.
+    #[strum(serialize = "Failure detection")]
     Detection,
     /// The intervals of periodic tasks.
     Intervals,
     /// Handoff, repair, gossip and their throttling.
+    #[strum(serialize = "Background tasks")]
     Background,
     /// Disks and versions.
     Storage,
     /// The ring and the zones.
+    #[strum(serialize = "Partitioning")]
     Placement,
 }
 
 impl SettingGroup {
-    /// Every group with its title, in the order of the forms.
-    pub const ALL: &[(SettingGroup, &str)] = &[
-        (Self::Cluster, "Cluster"),
-        (Self::Requests, "Requests"),
-        (Self::Network, "Network"),
-        (Self::Detection, "Failure detection"),
-        (Self::Intervals, "Intervals"),
-        (Self::Background, "Background tasks"),
-        (Self::Storage, "Storage"),
-        (Self::Placement, "Partitioning"),
-    ];
+    /// The heading of the group in forms and in the help.
+    pub fn title(self) -> &'static str {
+        self.into()
+    }
 }
 
 /// The declaration of a setting: a row of [`SETTINGS`].

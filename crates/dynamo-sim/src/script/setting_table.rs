@@ -12,6 +12,7 @@ use dynamo_core::node_setting::{Interval, NodeSetting};
 use dynamo_core::quorum::Quorum;
 use dynamo_core::storage::EngineKind;
 use dynamo_core::{BadRing, ClientId, Duration, NodeId, NotFound, Strictness, Versioning, Zone};
+use strum::VariantArray;
 
 use super::levels::{self, Levels};
 use super::limits::MAX_NODES;
@@ -57,13 +58,13 @@ pub static SETTINGS: &[SettingSpec] = &[
     setting!("mode", strictness, Mode, "strict", |it| Setting::Mode(it))
         .about(Requests, "Quorum", "Which responses count toward R and W. A sloppy quorum uses \
             the first N healthy nodes, including fallbacks.", "In the paper (section 4.6): sloppy."),
-    setting!("not-found", not_found, OneOf(&NotFound::ALL), "waits", |it| Setting::NotFound(it))
+    setting!("not-found", not_found, OneOf(NotFound::VARIANTS), "waits", |it| Setting::NotFound(it))
         .about(Requests, NOT_FOUND_LABEL, "How a read treats the replicas that do not have the key.", "Not specified in the paper; by default they count."),
-    setting!("coordinator", config.coordinator, OneOf(&CoordinatorChoice::ALL), "first",
+    setting!("coordinator", config.coordinator, OneOf(CoordinatorChoice::VARIANTS), "first",
         |it| Setting::NodeSetting(NodeSetting::Coordinator(it)))
         .about(Requests, "Coordinator", "Which node coordinates a write. The node that the client \
             contacted may be outside the preference list.", "In the paper (sections 4.5, 5, 6.4): any, first or fastest. Default: any."),
-    setting!("driven", driven, OneOf(&Driven::ALL), "client")
+    setting!("driven", driven, OneOf(Driven::VARIANTS), "client")
         .about(Requests, "Coordinated by", "Who sends a request to the replicas and waits for the \
             quorum.", "In the paper (section 6.4): both. Default: server."),
     setting!("ring-poll-every", config.ring_poll_every, INTERVAL, "5s",
@@ -165,7 +166,7 @@ pub static SETTINGS: &[SettingSpec] = &[
     setting!("read-repair", config.read_repair, OnOff, "off")
         .about(Requests, "Read repair",
             "Whether a coordinator updates stale replicas after a read.", "In the paper (section 5): on."),
-    setting!("detector", config.detector, OneOf(&Detector::ALL), "phi",
+    setting!("detector", config.detector, OneOf(Detector::VARIANTS), "phi",
         |it| Setting::NodeSetting(NodeSetting::Detector(it)))
         .about(Detection, "Failure detector", "A node suspects a peer when a request to it times \
             out, or with phi accrual after 19 missed heartbeats. The faulty detectors show that \
@@ -185,7 +186,7 @@ pub static SETTINGS: &[SettingSpec] = &[
         .about(Intervals, "Anti-entropy interval", "Interval between Merkle tree comparisons, \
             such as 5s, or “off”.",
             "Not specified in the paper (4.7); default: 5s."),
-    setting!("engine", config.engine, OneOf(&EngineKind::ALL), "log")
+    setting!("engine", config.engine, OneOf(EngineKind::VARIANTS), "log")
         .about(Storage, "Storage engine", "With a write buffer, one of N replicas writes durably \
             and the others flush later. An append-only log is replayed after a crash.", "In the paper (sections 5, 6.1): pluggable, with an optional write buffer. Default: memory."),
     setting!("flush-every", config.flush_every, INTERVAL, "2s",
@@ -195,7 +196,7 @@ pub static SETTINGS: &[SettingSpec] = &[
     setting!("buffer-write", buffer_write, DISK, "100us")
         .about(Storage, "Write buffer time",
             "How long an access to the write buffer takes, if the engine has one.", "Default: 50us."),
-    setting!("versions", config.versions, OneOf(&Versioning::ALL), "lww")
+    setting!("versions", config.versions, OneOf(Versioning::VARIANTS), "lww")
         .about(Storage, "Reconciliation", "Dotted version vectors keep all concurrent writes. The \
             paper's plain vector clocks can lose one of two puts with the same context. Last \
             write wins keeps no siblings.", "In the paper (sections 4.4, 6): vector clocks, or timestamps."),

@@ -11,6 +11,7 @@ use dynamo_core::{
     Zone,
 };
 use serde::{Deserialize, Serialize};
+use strum::VariantArray;
 
 use super::lists::LatencyRule;
 use super::setting_spec::SettingSpec;
@@ -20,18 +21,13 @@ use crate::randomness::Seed;
 use crate::rate::Rate;
 
 /// Who coordinates the requests for which no node is named (6.4).
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, VariantArray)]
 pub enum Driven {
     /// A node, chosen at random as a load balancer would.
     #[default]
     Server,
     /// The client's own library, by the ring that it polls.
     Client,
-}
-
-impl Driven {
-    /// Both.
-    pub const ALL: [Driven; 2] = [Driven::Server, Driven::Client];
 }
 
 impl fmt::Display for Driven {

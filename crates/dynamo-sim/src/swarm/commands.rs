@@ -5,6 +5,7 @@ use dynamo_core::message::MessageKind;
 use dynamo_core::{
     ClientId, Duration, Endpoint, Key, NodeId, NotFound, RequestId, Strictness, Value, Zone,
 };
+use strum::VariantArray;
 
 use super::draw::Draw;
 use crate::script::{
@@ -174,7 +175,7 @@ pub(super) fn with_options(draw: &mut Draw, setup: &Setup, mut command: Command)
         if let OperationKind::Get { not_found } = &mut operation.kind
             && draw.percent(10)
         {
-            *not_found = Some(draw.pick(&NotFound::ALL));
+            *not_found = Some(draw.pick(NotFound::VARIANTS));
         }
     }
     command

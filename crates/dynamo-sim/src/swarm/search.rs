@@ -2,6 +2,7 @@
 //! of a write, and are not repaired in the end.
 
 use dynamo_core::{Duration, Key};
+use strum::VariantArray;
 
 use super::commands::{Mixture, command, push};
 use super::draw::Draw;
@@ -14,7 +15,7 @@ use crate::time::{Moment, Time};
 const AFTERWARDS: Duration = Duration::seconds(5);
 
 /// Related faults, which a search allows or forbids together.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, VariantArray)]
 pub enum FaultGroup {
     /// Nodes crash and start again.
     Crashes,
@@ -26,17 +27,6 @@ pub enum FaultGroup {
     Machines,
     /// Disks are wiped, go bad, or are set back to a backup.
     Disks,
-}
-
-impl FaultGroup {
-    /// All of them.
-    pub const ALL: [FaultGroup; 5] = [
-        FaultGroup::Crashes,
-        FaultGroup::Links,
-        FaultGroup::Messages,
-        FaultGroup::Machines,
-        FaultGroup::Disks,
-    ];
 }
 
 /// How clients write.
@@ -52,8 +42,9 @@ pub struct PutMix {
 pub fn script_with(setup: &Setup, faults: &[FaultGroup], puts: PutMix, seed: u64) -> Script {
     let mut script = Script::new(Setup { seed: Seed(seed), ..setup.clone() });
     let mut draw = Draw::new(seed, "dare");
-    let has = |kind| draw.percent(70) && faults.contains(&kind);
-    let [crashes, links, messages, machines, disks] = FaultGroup::ALL.map(has);
+    let mut has = |kind| draw.percent(70) && faults.contains(&kind);
+    let [crashes, links, messages, machines, disks] =
+        std::array::from_fn(|index| has(FaultGroup::VARIANTS[index]));
     let mut weight =
         |is_drawn: bool, weights: &[u64]| if is_drawn { draw.pick(weights) } else { 0 };
     let mixture = Mixture {
@@ -101,7 +92,7 @@ mod tests {
     fn a_drawn_run_keeps_the_setup_and_can_be_written_and_read_back() {
         let setup = Setup { nodes: 7, ..Setup::default() };
         for seed in 0..200 {
-            let drawn = script_with(&setup, &FaultGroup::ALL, PUTS, seed);
+            let drawn = script_with(&setup, FaultGroup::VARIANTS, PUTS, seed);
             assert_eq!(drawn.setup, Setup { seed: Seed(seed), ..setup.clone() });
             assert_eq!(drawn.to_string().parse::<Script>().as_ref(), Ok(&drawn));
         }

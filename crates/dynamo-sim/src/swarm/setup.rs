@@ -6,6 +6,7 @@ use dynamo_core::quorum::Quorum;
 use dynamo_core::ring::ScaleSetting;
 use dynamo_core::storage::EngineKind;
 use dynamo_core::{ClientId, Duration, Key, NodeId, NotFound, Strictness, Versioning, Zone};
+use strum::VariantArray;
 
 use super::draw::Draw;
 use crate::latency::{Latency, Model};
@@ -89,7 +90,7 @@ pub(super) fn choose_storage(draw: &mut Draw, setup: &mut Setup) {
     let engines = [EngineKind::Memory, EngineKind::Buffered, EngineKind::Log, EngineKind::Log];
     setup.config.engine = draw.pick(&engines);
     if draw.percent(25) {
-        setup.config.versions = draw.pick(&Versioning::ALL[1..]);
+        setup.config.versions = draw.pick(&Versioning::VARIANTS[1..]);
         setup.config.clock_pairs = draw.pick(&[1, 2, 10]);
     }
 }
@@ -99,11 +100,11 @@ pub(super) fn choose_execution(draw: &mut Draw, setup: &mut Setup) {
     if draw.percent(50) {
         return;
     }
-    setup.not_found = draw.pick(&NotFound::ALL);
+    setup.not_found = draw.pick(NotFound::VARIANTS);
     setup.config.detector = draw.pick(&[Detector::Timeouts, Detector::Timeouts, Detector::Phi]);
     setup.retries = draw.pick(&[0, 1, 3]);
-    setup.driven = draw.pick(&Driven::ALL);
-    setup.config.coordinator = draw.pick(&CoordinatorChoice::ALL);
+    setup.driven = draw.pick(Driven::VARIANTS);
+    setup.config.coordinator = draw.pick(CoordinatorChoice::VARIANTS);
     if draw.percent(5) {
         setup.config.detector = draw.pick(&[Detector::Contrary, Detector::Erratic]);
     }

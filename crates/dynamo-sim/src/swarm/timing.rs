@@ -3,6 +3,7 @@
 use dynamo_core::Duration;
 use dynamo_core::config::Detector;
 use dynamo_core::node_setting::{Interval, NodeSetting};
+use strum::VariantArray;
 
 use super::draw::Draw;
 use crate::latency::Model;
@@ -66,7 +67,7 @@ pub(super) fn change_timing(draw: &mut Draw, script: &mut Script, end: Time) {
             draw.pick(&[Interval::ProbeEvery, Interval::HintScanEvery, Interval::GossipEvery]);
         let settings = [
             Setting::Latency(critical_latency(draw, &script.setup).into()),
-            Setting::NodeSetting(NodeSetting::Detector(draw.pick(&Detector::ALL))),
+            Setting::NodeSetting(NodeSetting::Detector(draw.pick(Detector::VARIANTS))),
             Setting::NodeSetting(NodeSetting::Interval(interval, length)),
             Setting::Retries(draw.pick(&[0, 2])),
         ];

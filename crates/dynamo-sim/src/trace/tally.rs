@@ -1,12 +1,13 @@
 //! Counters of a run: results of operations, repairs, messages. Two runs are compared by them.
 
 use dynamo_core::wire;
+use strum::VariantArray;
 
 use crate::time::Moment;
 use crate::trace::{Ended, EventId, Record, Trace, TraceEvent, until};
 
 /// What is counted.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, VariantArray)]
 pub enum Counter {
     /// Operations that succeeded.
     Ok,
@@ -39,24 +40,6 @@ pub enum Counter {
 }
 
 impl Counter {
-    /// All of them, in the order of a table.
-    pub const ALL: [Counter; 14] = [
-        Counter::Ok,
-        Counter::Failed,
-        Counter::Unknown,
-        Counter::Stale,
-        Counter::Siblings,
-        Counter::HintsKept,
-        Counter::HintsHome,
-        Counter::HintsLost,
-        Counter::ReadRepairs,
-        Counter::KeysMended,
-        Counter::Suspicions,
-        Counter::Messages,
-        Counter::Lost,
-        Counter::Bytes,
-    ];
-
     /// The counter of records with this name.
     fn named(name: &str) -> Option<Counter> {
         Some(match name {
@@ -79,7 +62,7 @@ impl Counter {
 #[derive(Clone, Debug, Default)]
 pub struct Tallies {
     /// For each counter, the records that it counts.
-    counted: [Vec<EventId>; Counter::ALL.len()],
+    counted: [Vec<EventId>; Counter::VARIANTS.len()],
     /// The bytes of all messages up to and including each message.
     bytes: Vec<u64>,
     /// How many records were read.
@@ -185,7 +168,8 @@ mod tests {
 
     fn ends(script: &str) -> Vec<(Counter, u64)> {
         let (run, tallies) = counts(script);
-        let all = Counter::ALL.map(|it| (it, tallies.at(it, run.trace().len())));
+        let total = |counter: &Counter| (*counter, tallies.at(*counter, run.trace().len()));
+        let all: Vec<_> = Counter::VARIANTS.iter().map(total).collect();
         all.into_iter().filter(|(_, count)| *count > 0).collect()
     }
 
@@ -226,7 +210,7 @@ mod tests {
         twice.read_on(run.trace(), [].into_iter());
         let mut once = Tallies::default();
         once.read_on(run.trace(), [].into_iter());
-        for counter in Counter::ALL {
+        for &counter in Counter::VARIANTS {
             let all = run.trace().len();
             assert_eq!(twice.at(counter, all), once.at(counter, all), "{counter:?}");
         }

@@ -16,7 +16,7 @@ use crate::{TempFile, for_seeds};
 #[test]
 fn redb_behaves_like_the_memory_engine() {
     for_seeds(2, |mut rng| {
-        for versions in Versioning::ALL {
+        for versions in [Versioning::Dotted, Versioning::Clocks, Versioning::Newest] {
             compare(&mut rng, &Config { versions, clock_pairs: 1, ..Config::default() });
         }
     });

@@ -1,6 +1,6 @@
 //! How the ring and a view share the stage of an embed.
 
-use dynamo_lessons::Tab;
+use dynamo_analysis::overview::Tab;
 use dynamo_session::course::study::Study;
 use dynamo_session::session::Session;
 use dynamo_session::shown::Shown;

@@ -1,7 +1,7 @@
 //! Decides what an embed shows, and where. It needs no browser.
 
+use dynamo_analysis::overview::Tab;
 use dynamo_explain::steps::StepKind;
-use dynamo_lessons::Tab;
 use dynamo_session::host::figure::is_unplayed;
 use dynamo_session::selection::panel::Panel;
 use dynamo_session::selection::topic::Topic;

@@ -1,6 +1,6 @@
 //! Decides what the page shows in a window of its own, and where. It needs no browser.
 
-use dynamo_lessons::Tab;
+use dynamo_analysis::overview::Tab;
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Layer, Session};
 use dynamo_session::shown::Shown;

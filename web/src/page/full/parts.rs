@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use dynamo_lessons::Tab;
+use dynamo_analysis::overview::Tab;
 use dynamo_session::selection::panel::Panel;
 use dynamo_session::session::{Layer, Session};
 use dynamo_session::shown::Shown;

@@ -13,6 +13,7 @@ use dynamo_session::tour::chapter::Chapter;
 use dynamo_session::tour::examples::Example;
 use dynamo_sim::english;
 use itertools::Itertools;
+use strum::VariantArray;
 use yew::prelude::*;
 
 use super::picture::Picture;
@@ -82,7 +83,7 @@ impl Cards<'_> {
     fn practice(&self, lessons: &[SyllabusEntry]) -> Option<Html> {
         let names = lessons.iter().map(|entry| entry.name.as_str()).collect_vec();
         let set = drill::of(&names)?;
-        let kinds = ProblemKind::ALL.iter().filter(|kind| set.count(**kind) > 0);
+        let kinds = ProblemKind::VARIANTS.iter().filter(|kind| set.count(**kind) > 0);
         let title = english::capitalized(&kinds.map(|kind| kind.title().to_lowercase()).join(", "));
         let about = format!("{} problems", set.entries().count());
         let link = onward::link_to_practice(self.dispatch, set);

@@ -3,8 +3,8 @@
 use std::rc::Rc;
 
 use dynamo_analysis::condition::has_departed;
+use dynamo_analysis::overview::Tab;
 use dynamo_core::Key;
-use dynamo_lessons::Tab;
 use dynamo_session::commands::offers;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::selection::topic::Topic;

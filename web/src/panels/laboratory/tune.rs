@@ -13,6 +13,7 @@ use dynamo_lab::study::Sweep;
 use dynamo_lab::tune::{Configuration, Depth, Inputs, TuneInput, Tuning};
 use dynamo_session::shown::Shown;
 use dynamo_sim::script::half_width;
+use strum::VariantArray;
 use yew::prelude::*;
 
 use super::phase::Phase;
@@ -43,7 +44,7 @@ pub(crate) struct TuneProps {
 
 #[derive(Default)]
 struct State {
-    /// The fields, in the order of [`TuneInput::ALL`].
+    /// The fields, in the order of [`TuneInput::VARIANTS`].
     texts: Vec<String>,
     is_pinned: bool,
     error: Option<(TuneInput, String)>,
@@ -63,7 +64,8 @@ struct State {
 impl State {
     fn read(&self) -> Result<Inputs, (TuneInput, String)> {
         let typed = Vec::from_iter(self.texts.iter().map(|text| half_width(text)));
-        let texts = TuneInput::ALL.iter().zip(&typed).map(|(it, text)| (it.0, text.as_str()));
+        let texts =
+            TuneInput::VARIANTS.iter().zip(&typed).map(|(input, text)| (*input, text.as_str()));
         Inputs::read(&texts.filter(|(input, _)| self.has(*input)).collect::<Vec<_>>())
     }
 
@@ -85,7 +87,7 @@ impl State {
     }
 
     fn start(&mut self, inputs: &Inputs) {
-        self.texts = TuneInput::ALL.iter().map(|it| inputs.text(it.0)).collect();
+        self.texts = TuneInput::VARIANTS.iter().map(|input| inputs.text(*input)).collect();
         self.is_measured = !self.texts[TuneInput::MeasuredAt as usize].is_empty();
         (self.link, self.error, self.has_all) = (None, None, false);
         // Hidden fields keep their text, but do not count.

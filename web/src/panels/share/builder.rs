@@ -4,6 +4,7 @@ use dynamo_session::selection::topic::Topic;
 use dynamo_session::session::Author;
 use dynamo_session::store::Remark;
 use gloo_timers::callback::Timeout;
+use strum::VariantArray;
 use yew::prelude::*;
 
 use super::choices::choices;
@@ -175,7 +176,11 @@ fn texts(options: &Options, on_change: &Callback<Options>) -> Html {
 /// The lists for the start, the mode and the controls.
 fn lists(embedding: &Embedding, options: &Options, on_change: &Callback<Options>) -> Html {
     let mut starts = vec![(Options::BEGINNING, "Beginning"), (Options::CURRENT, "This time")];
-    let mut modes = Topic::ALL.map(|topic| (topic.name(), topic.label())).to_vec();
+    let mut modes = Topic::VARIANTS
+        .iter()
+        .copied()
+        .map(|topic| (topic.name(), topic.label()))
+        .collect::<Vec<_>>();
     let mut controls = vec![("time", "Playback")];
     if embedding.can_be_widget() {
         controls.push((Options::CHOSEN, "Chosen ones"));

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use dynamo_lessons::Tab;
+use dynamo_analysis::overview::Tab;
 use dynamo_session::address;
 use dynamo_session::course::study::{Reader, Study};
 use dynamo_session::document::activity::Activity;

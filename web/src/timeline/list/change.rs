@@ -1,6 +1,6 @@
 //! The part of the open step that changes what happens in it, and how it is shown.
 
-use dynamo_lessons::Tab;
+use dynamo_analysis::overview::Tab;
 use dynamo_session::document::Handle;
 use dynamo_session::document::step_ids::StepId;
 use dynamo_session::selection::arrangement::Arrangement;
@@ -8,6 +8,7 @@ use dynamo_session::selection::topic::Topic;
 use dynamo_session::session::Author;
 use dynamo_session::store::{Message, Reply};
 use dynamo_sim::Command;
+use strum::VariantArray;
 use yew::prelude::*;
 
 use super::draft::{Draft, use_draft};
@@ -141,7 +142,7 @@ pub(crate) fn Change(props: &ChangeProps) -> Html {
             <div class="form">
                 if !commands.is_empty() { { field } }
                 <div class="grid">
-                    { choice("step-mode", "Mode", Topic::ALL.map(|it| (it.name(), it.label())).to_vec(), topic.name(), |_, name| Topic::named(name).unwrap_or_default().arrangement()) }
+                    { choice("step-mode", "Mode", Topic::VARIANTS.iter().copied().map(|it| (it.name(), it.label())).collect::<Vec<_>>(), topic.name(), |_, name| Topic::named(name).unwrap_or_default().arrangement()) }
                     if topic != Topic::Merkle {
                         { choice("step-view", "View", views.collect(), arrangement.view.map_or("", Tab::label), |arrangement, name| Arrangement { view: Tab::named(name), ..arrangement }) }
                     }

@@ -11,6 +11,7 @@ use dynamo_session::words::text;
 use dynamo_sim::trace::{Ended, Trace};
 use dynamo_sim::{Moment, View};
 use itertools::Itertools;
+use strum::VariantArray;
 use yew::prelude::*;
 
 use super::graph::Graph;
@@ -43,7 +44,8 @@ pub(crate) struct ChoiceProps {
 
 #[component]
 pub(crate) fn SchemeChoice(ChoiceProps { own, other, on_choose }: &ChoiceProps) -> Html {
-    let whole = Versioning::ALL.map(|versions| Scheme { versions, entries: WHOLE });
+    let whole =
+        Versioning::VARIANTS.iter().copied().map(|versions| Scheme { versions, entries: WHOLE });
     let truncated = [2, 1].map(|entries| Scheme { versions: Versioning::Clocks, entries });
     let mut all =
         whole.into_iter().chain(truncated).filter(|it| name(*it) != name(*own)).collect_vec();

@@ -13,6 +13,7 @@ use dynamo_core::{NodeId, Ring};
 use dynamo_explain::phrases::descriptions;
 use dynamo_explain::phrases::overview::deletion;
 use dynamo_explain::phrases::text::isolated;
+use strum::VariantArray;
 
 use super::look::Look;
 use crate::layout::area::Area;
@@ -176,7 +177,7 @@ impl<'a> Spokes<'a> {
             .min(self.lane(plan, ring.replicas(scene.view.founding.n()).into()) - plan.band);
         let track = Shape::Dots { d: plan.arc(plan.band, 0.0, TAU), size: 2.0 * plan.half + 1.0 };
         items.push(Item::new("risk.track", "risk-arc", track));
-        for risk in Risk::ALL.into_iter().rev().filter(|it| outage.risks.contains(it)) {
+        for risk in Risk::VARIANTS.iter().copied().rev().filter(|it| outage.risks.contains(it)) {
             let mut draw = |kind: &str, radius: f64, size: f64| {
                 let d = arcs
                     .iter()

@@ -14,6 +14,7 @@ use std::fmt::Write;
 
 use dynamo_lessons::{Answer, Block, ReviewQuestion, plain};
 use dynamo_sim::Script;
+use strum::VariantArray;
 
 use super::text::{escaped, first_paragraph};
 use super::{Choice, one_line};
@@ -114,7 +115,7 @@ impl GradedQuestion {
 }
 
 /// The kinds of comments that store a question.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, VariantArray)]
 enum QuestionLine {
     SingleChoice,
     MultipleChoice,
@@ -124,14 +125,6 @@ enum QuestionLine {
 }
 
 impl QuestionLine {
-    const ALL: [QuestionLine; 5] = [
-        QuestionLine::SingleChoice,
-        QuestionLine::MultipleChoice,
-        QuestionLine::Right,
-        QuestionLine::Wrong,
-        QuestionLine::Explanation,
-    ];
-
     fn tag(self) -> &'static str {
         match self {
             QuestionLine::SingleChoice => "[question one]",
@@ -149,8 +142,9 @@ impl QuestionLine {
     /// The kind of a comment, and its text.
     fn parse(comment: &str) -> Option<(QuestionLine, &str)> {
         let comment = comment.strip_prefix('#')?.trim_start();
-        QuestionLine::ALL
-            .into_iter()
+        QuestionLine::VARIANTS
+            .iter()
+            .copied()
             .find_map(|it| Some((it, comment.strip_prefix(it.tag())?.trim())))
     }
 }

@@ -2,10 +2,11 @@
 
 use std::fmt::Write;
 
+use dynamo_analysis::overview::Tab;
 use dynamo_core::Duration;
 use dynamo_explain::steps::notes::Note;
 use dynamo_lessons::results::describe;
-use dynamo_lessons::{Act, Lesson, LessonStep, Tab, plain};
+use dynamo_lessons::{Act, Lesson, LessonStep, plain};
 use dynamo_sim::script::{Line, Trigger};
 use dynamo_sim::{Script, Setup};
 

@@ -3,6 +3,7 @@
 use dynamo_lessons::practice::ProblemKind;
 use dynamo_lessons::{Act, Block, Lesson, LessonStep, plain};
 use dynamo_sim::english;
+use strum::VariantArray;
 
 use super::words::{self, Word};
 use crate::course::progress::lessons;
@@ -127,7 +128,7 @@ pub(super) fn course() -> Vec<SearchEntry> {
     for example in RUNS {
         entries.push(SearchEntry::new(Place::Example(example), example.title(), &example.about()));
     }
-    for kind in ProblemKind::ALL {
+    for kind in ProblemKind::VARIANTS {
         let mut entry = SearchEntry::new(Place::Practice(*kind), kind.title(), task(*kind));
         entry.headings.push(Passage::new("Practice problems"));
         entries.push(entry);

@@ -1,9 +1,8 @@
 //! What the viewer is looking at. Only what is drawn there takes time.
 
-use dynamo_analysis::overview::Mode;
+use dynamo_analysis::overview::{Mode, Tab};
 use dynamo_analysis::pick::Pick;
 use dynamo_core::{ClientId, Duration, Key};
-use dynamo_lessons::Tab;
 use dynamo_sim::Moment;
 use dynamo_sim::rate::Rate;
 use dynamo_sim::script::Workload;

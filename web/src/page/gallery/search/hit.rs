@@ -7,6 +7,7 @@ use dynamo_session::document::route::Route;
 use dynamo_session::session::Navigate;
 use dynamo_session::words::slug;
 use dynamo_sim::english;
+use strum::VariantArray;
 use yew::prelude::*;
 
 use crate::lesson::onward::{self, Link};
@@ -68,7 +69,7 @@ fn link(dispatch: &Dispatch, hit: &Hit, content: Html) -> Html {
 
 fn problems_of(kind: ProblemKind) -> PracticeSet {
     let empty =
-        ProblemKind::ALL.iter().fold(PracticeSet::default(), |set, other| set.with(*other, 0));
+        ProblemKind::VARIANTS.iter().fold(PracticeSet::default(), |set, other| set.with(*other, 0));
     empty.with(kind, PROBLEMS)
 }
 

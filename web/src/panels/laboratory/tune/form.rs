@@ -2,6 +2,7 @@
 
 use dynamo_lab::tune::{Scenario, System, TuneInput};
 use dynamo_sim::english;
+use strum::VariantArray;
 use yew::prelude::*;
 
 use super::{State, Store, id};
@@ -73,15 +74,15 @@ fn field(input: TuneInput, state: &State, store: &Store) -> Html {
     let (id, now, store) = (id(input), state.texts[input as usize].clone(), store.clone());
     let is_wrong = state.error.as_ref().is_some_and(|(wrong, _)| *wrong == input);
     let of: Vec<_> = match input {
-        TuneInput::Failure => Scenario::ALL.iter().map(|it| (it.1, it.2)).collect(),
+        TuneInput::Failure => Scenario::CHOICES.map(|it| (it.name(), it.choice_label())).into(),
         TuneInput::Percentile => PERCENTILES.into(),
-        TuneInput::System => System::ALL.into(),
+        TuneInput::System => System::VARIANTS.iter().map(|it| (it.name(), it.label())).collect(),
         _ => Vec::new(),
     };
     let label = match input {
         TuneInput::Median if state.is_measured => "Read p50 (ms)",
         TuneInput::P99 if state.is_measured => "Read p99 (ms)",
-        _ => TuneInput::ALL[input as usize].2,
+        _ => input.label(),
     };
     // The error is below all fields, which are too narrow for it.
     let class = if is_wrong { "is-wrong" } else { "" };

@@ -1,9 +1,12 @@
 //! The views beside the stage. Each mode of the stage has its own.
 
-use dynamo_analysis::overview::Mode;
+use strum::{EnumString, IntoStaticStr, VariantArray};
+
+use super::Mode;
 
 /// A view beside the stage.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, VariantArray, EnumString, IntoStaticStr)]
+#[strum(ascii_case_insensitive)]
 pub enum Tab {
     /// The causal graph of the focused key.
     Versions,
@@ -22,20 +25,9 @@ pub enum Tab {
 }
 
 impl Tab {
-    /// All views.
-    pub const ALL: [Tab; 7] = [
-        Tab::Versions,
-        Tab::Messages,
-        Tab::Replicas,
-        Tab::Merkle,
-        Tab::Gossip,
-        Tab::Load,
-        Tab::Traffic,
-    ];
-
     /// Its name on the page. Links have it in any case.
     pub fn label(self) -> &'static str {
-        ["Versions", "Messages", "Replicas", "Merkle", "Gossip", "Load", "Traffic"][self as usize]
+        self.into()
     }
 
     /// Its name in links.
@@ -45,7 +37,7 @@ impl Tab {
 
     /// The view with this name.
     pub fn named(name: &str) -> Option<Tab> {
-        Tab::ALL.into_iter().find(|it| it.label().eq_ignore_ascii_case(name.trim()))
+        name.trim().parse().ok()
     }
 
     /// The views of a mode, the default first. A run with a workload has Traffic, too.
@@ -71,6 +63,9 @@ impl Tab {
     /// The mode in which it is shown, given the current one.
     pub fn mode(self, current: Mode) -> Mode {
         let has_it = |mode: &Mode| self == Tab::Traffic || Tab::of(*mode).contains(&self);
-        [current].into_iter().chain(Mode::ALL).find(has_it).unwrap_or(current)
+        std::iter::once(current)
+            .chain(Mode::VARIANTS.iter().copied())
+            .find(has_it)
+            .unwrap_or(current)
     }
 }
