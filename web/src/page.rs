@@ -28,7 +28,7 @@ mod tools;
 
 use std::rc::Rc;
 
-use dynamo_session::session::Playback;
+use dynamo_session::session::Transport;
 use yew::prelude::*;
 
 use crate::adapters::clock::use_playback;
@@ -100,7 +100,7 @@ fn use_early_press(dispatch: &Dispatch) {
         if find(":root[data-presses]").is_some() {
             focus_first(".next");
         } else if find(":root[data-pressed]").is_some() && dispatch.session().chapter().is_none() {
-            dispatch.dispatch(Playback::Toggle);
+            dispatch.dispatch(Transport::Toggle);
         }
     });
 }

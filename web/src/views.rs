@@ -21,10 +21,10 @@ mod walk;
 use dynamo_analysis::overview::Tab;
 use dynamo_analysis::pick::Pick;
 use dynamo_scene::svg::Picture;
-use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::Select;
 use dynamo_session::shown::Shown;
 use dynamo_session::shown::ring_data::RingData;
+use dynamo_session::tool::Tool;
 use yew::prelude::*;
 
 use crate::kit::tabs::tab_row;

@@ -2,8 +2,8 @@
 
 use dynamo_session::address;
 use dynamo_session::course::study::Reader;
-use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Action, Select, Session};
+use dynamo_session::tool::Tool;
 use dynamo_web::platform::controls::Control;
 use dynamo_web::platform::location::Form;
 use dynamo_web::platform::query::Query;

@@ -120,6 +120,7 @@ pub mod shown;
 pub mod status;
 pub mod storage;
 pub mod store;
+pub mod tool;
 pub mod tour;
 pub mod trace;
 pub mod words;

@@ -4,7 +4,6 @@ pub mod arrangement;
 pub mod opening;
 pub mod panel;
 pub mod step_view;
-pub mod tool;
 pub mod topic;
 pub mod why;
 
@@ -21,7 +20,7 @@ use dynamo_sim::Moment;
 use crate::merge::Merging;
 use crate::selection::arrangement::Arrangement;
 use crate::selection::panel::{Inspection, Panel};
-use crate::selection::tool::Tool;
+use crate::tool::Tool;
 use crate::trace::shared::Viewer;
 
 /// What is selected, highlighted and open.

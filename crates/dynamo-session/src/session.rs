@@ -73,7 +73,7 @@ pub use merge::Merge;
 pub use offer_search::OfferSearch;
 pub use offers::Offers;
 pub use open::Navigate;
-pub use playback::{Clock, Playback};
+pub use playback::{Clock, Transport};
 use presentation::Presentation;
 pub use presentation::{Interruption, Origin, Presenting};
 pub use replay::Replaying;
@@ -232,7 +232,7 @@ impl Session {
             && next.has_left_lecture(self)
         {
             // The lesson is put aside as its reader has left it, without the presented solution.
-            let mut ended = self.interrupted(Interrupts::Playback);
+            let mut ended = self.interrupted(Interrupts::Transport);
             ended.end_lecture();
             return ended.finish(self).reduce_with_outcome(action);
         }
@@ -257,7 +257,7 @@ impl Session {
         if interrupts >= Interrupts::Search {
             self.parts.player.set_search(None);
         }
-        if interrupts == Interrupts::Playback {
+        if interrupts == Interrupts::Transport {
             self.interrupt_playback();
         }
     }

@@ -9,7 +9,7 @@ use dynamo_analysis::replicas::{ReplicaStatus, rows};
 use dynamo_analysis::requests::latest_request;
 use dynamo_core::NodeId;
 use dynamo_session::commands::presets::Preset;
-use dynamo_session::session::{Action, Clock, Jump, Playback, Select, Session};
+use dynamo_session::session::{Action, Clock, Jump, Select, Session, Transport};
 use dynamo_sim::reach;
 use dynamo_sim::trace::Ended;
 use dynamo_testkit::basket;
@@ -56,7 +56,7 @@ fn a_get_pauses_only_after_read_repair() {
 #[test]
 fn a_crash_in_a_put_moves_its_result() {
     let put = Session::default().reduce(command("c1 put basket milk via n1"));
-    for state in [put.reduce(Playback::Pause), put] {
+    for state in [put.reduce(Transport::Pause), put] {
         assert!(
             statuses(&state.reduce(aimed("crash n3")).reduce(Jump::ToResult))
                 .contains(&ReplicaStatus::Hint)

@@ -5,7 +5,7 @@ use dynamo_analysis::overview::Mode;
 use dynamo_core::{Fact, NodeId};
 use dynamo_session::commands::offers::quorum_limits;
 use dynamo_session::commands::presets::Preset;
-use dynamo_session::session::{Action, Playback, Select, Session};
+use dynamo_session::session::{Action, Select, Session, Transport};
 use dynamo_session::shown::ring_data::{Frame, RingData};
 use dynamo_sim::trace::EventId;
 use dynamo_sim::{Moment, Run, Time};
@@ -17,7 +17,7 @@ use super::driver::{
 /// A script of `driver/cases` at its last step.
 fn case(name: &str) -> Session {
     let session = opened(&runs::case_files()[name]);
-    session.reduce(Playback::GoTo(labels(&session).len() - 1))
+    session.reduce(Transport::GoTo(labels(&session).len() - 1))
 }
 
 pub fn question(session: &Session, request: &str) -> Question {
@@ -106,7 +106,7 @@ fn a_step_of_several_commands_is_named_after_all_of_them_but_keeps_its_stored_la
     for (commands, name, label) in cases {
         let lines = commands.replace("; ", "\nat 2s ");
         let session = opened(&format!("setup textbook\nat 1s crash n2\nat 2s {lines}\n"));
-        let session = session.reduce(Playback::GoTo(1));
+        let session = session.reduce(Transport::GoTo(1));
         let run = &session.document.run;
         let step = &run.index().steps.all()[1];
         assert_eq!((&*step.name(&run.get()), &*step.label), (name, label));
@@ -132,7 +132,7 @@ fn a_primary_of_the_new_ring_is_not_counted_as_a_fallback() {
         at 661ms c1.1 put basket tea via n1
         until 1s",
     );
-    let session = session.reduce(Playback::GoTo(labels(&session).len() - 1));
+    let session = session.reduce(Transport::GoTo(labels(&session).len() - 1));
     // n4 stands in for n2 on the old ring, but only n5 stores a hint.
     assert_says(&explanation(&session, "c1.1"), "counted fallback n5 toward W");
 }

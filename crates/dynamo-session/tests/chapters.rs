@@ -5,7 +5,9 @@ use dynamo_analysis::overview::{Mode, share, share_range};
 use dynamo_core::{ClientId, NodeId};
 use dynamo_scene::layout::Size;
 use dynamo_session::commands::presets::Preset;
-use dynamo_session::session::{Action, Clock, Jump, Playback, Select, Session, Touring, UserInput};
+use dynamo_session::session::{
+    Action, Clock, Jump, Select, Session, Touring, Transport, UserInput,
+};
 use dynamo_session::shown::ring_data::{Frame, RingData};
 use dynamo_session::tour::chapter::Chapter;
 use dynamo_session::tour::insight::Insight;
@@ -140,7 +142,7 @@ fn chapters_end_after_a_detour() {
             line("crash n1"),
             Action::in_turn(Preset::Partition),
             Action::InTurn(UserInput::Tokens(4)),
-            Action::Playback(Playback::Seek(Moment::at(Time(5_000_000)))),
+            Action::Transport(Transport::Seek(Moment::at(Time(5_000_000)))),
             Action::in_turn(Preset::RemoveNode(NodeId(2))),
         ] {
             let session = after(&after(&enter(chapter), Touring::Next), detour);

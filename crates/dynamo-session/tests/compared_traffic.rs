@@ -6,7 +6,7 @@ use dynamo_session::address::{embedded_fragment, fragment};
 use dynamo_session::commands::what_if::WhatIf;
 use dynamo_session::course::lecture::Presenter;
 use dynamo_session::session::{
-    Action, Branching, Playback, Presenting, Replaying, Select, Session,
+    Action, Branching, Presenting, Replaying, Select, Session, Transport,
 };
 use dynamo_session::shown::health::Report;
 use dynamo_sim::history::Place;
@@ -21,7 +21,7 @@ const ZONES: &str = "nodes=9 n=9 zones=\"us: n1-n3, eu: n4-n6, ap: n7-n9\"";
 /// A run at the end of two seconds of traffic.
 fn busy(setup: &str, lines: &str) -> Session {
     let text = format!("setup {setup}\nat 0s workload rate=10 keys=2 length=2s\n{lines}\nuntil 3s");
-    opened(&text).reduce(Playback::Seek(Moment::at(Time(2_500_000))))
+    opened(&text).reduce(Transport::Seek(Moment::at(Time(2_500_000))))
 }
 
 fn local() -> Session {
@@ -62,7 +62,7 @@ fn replay_in_settings_compares_and_only_continuing_replaces_the_run() {
 
 #[test]
 fn continuing_keeps_a_document_with_branches() {
-    let rewound = busy(FIVE, "at 2s crash n1").reduce(Playback::Seek(Moment::at(Time(1_000_000))));
+    let rewound = busy(FIVE, "at 2s crash n1").reduce(Transport::Seek(Moment::at(Time(1_000_000))));
     let own = after(&rewound, command("crash n2"));
     assert!(!own.document.tree.branches().is_empty());
     let copy = replayed(&own, &[("w", "3")]).reduce(Replaying::Adopt);
@@ -150,7 +150,7 @@ fn a_replay_of_one_request_shows_its_key() {
 
 #[test]
 fn the_chart_follows_the_name_of_a_branch() {
-    let rewound = busy(FIVE, "at 2s crash n1").reduce(Playback::Seek(Moment::at(Time(1_000_000))));
+    let rewound = busy(FIVE, "at 2s crash n1").reduce(Transport::Seek(Moment::at(Time(1_000_000))));
     let compared = rewound.reduce(command("crash n2")).reduce(Branching::Compare(Place::Trunk));
     let before = Report::of(&compared, None);
     let renamed = compared.reduce(Branching::Rename(0, "outage".into()));

@@ -5,7 +5,9 @@ use dynamo_analysis::pick::Pick;
 use dynamo_core::NodeId;
 use dynamo_session::course::study::Reader;
 use dynamo_session::selection::why;
-use dynamo_session::session::{Action, Branching, Clock, Explain, Jump, Playback, Select, Session};
+use dynamo_session::session::{
+    Action, Branching, Clock, Explain, Jump, Select, Session, Transport,
+};
 use dynamo_session::shown::health::Report;
 use dynamo_session::shown::pair::{Cache, beside};
 use dynamo_session::shown::ring_data::RingData;
@@ -22,12 +24,12 @@ const LATER: Time = Time(4_000_000);
 /// The lesson at its exercise, after some traffic.
 fn at_exercise() -> Session {
     let open = files::opening(LESSON).expect("a lesson");
-    Session::default().reduce(open).reduce(Playback::Seek(Moment::at(LATER)))
+    Session::default().reduce(open).reduce(Transport::Seek(Moment::at(LATER)))
 }
 
 /// The lesson's run as a plain one.
 fn plain_run() -> Session {
-    driver::opened(&driver::script(&at_exercise())).reduce(Playback::Seek(Moment::at(LATER)))
+    driver::opened(&driver::script(&at_exercise())).reduce(Transport::Seek(Moment::at(LATER)))
 }
 
 fn percent(session: &Session) -> f64 {
@@ -91,7 +93,7 @@ fn the_explained_variant_is_drawn_played_and_linked_in_its_place() {
     let other = beside(&mut Cache::default(), &asking, &view, 0, true).expect("two rings");
     assert!(other.is_first && other.run().0.is_same_run(&start.document.run));
 
-    let stepped = asking.reduce(Playback::Step(Way::Forward));
+    let stepped = asking.reduce(Transport::Step(Way::Forward));
     assert!(variant.index().told.contains(&stepped.playhead()));
 
     assert_eq!(asking.link().script, *variant.get().script());
@@ -139,8 +141,8 @@ fn look(session: &Session, dice: &mut Dice) -> Action {
         9 => Select::Mark(last_message(session)).into(),
         10 => Select::Pick(Some(Pick::Node(NodeId(1)))).into(),
         11 => Select::Mode(dice.pick(&[Mode::Key, Mode::Keys, Mode::Gossip])).into(),
-        12 => Playback::Step(way).into(),
-        13 => Playback::Toggle.into(),
+        12 => Transport::Step(way).into(),
+        13 => Transport::Toggle.into(),
         _ => Clock::Tick(100.0).into(),
     }
 }

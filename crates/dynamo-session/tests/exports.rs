@@ -3,7 +3,7 @@
 use std::cell::Cell;
 use std::fmt::{self, Write};
 
-use dynamo_session::session::{Playback, Session};
+use dynamo_session::session::{Session, Transport};
 use dynamo_session::shown::export;
 use dynamo_session::shown::health::Report;
 use dynamo_sim::sliced::{Task, at_once};
@@ -14,7 +14,7 @@ use super::driver::{clicked, opened, script, waited};
 const TRAFFIC: &str = "setup textbook\nworkload clients=1 rate=2 length=unlimited";
 
 fn paused(script: &str, seconds: u64) -> Session {
-    opened(script).reduce(Playback::Seek(Moment::at(Time(seconds * 1_000_000))))
+    opened(script).reduce(Transport::Seek(Moment::at(Time(seconds * 1_000_000))))
 }
 
 /// The times of the first and the last scene, in a file that holds so many.
@@ -106,7 +106,7 @@ fn an_animation_goes_on_to_what_the_user_has_seen_after_the_end_of_the_script() 
 
 #[test]
 fn the_chart_of_a_playing_run_is_saved_up_to_the_playhead() {
-    let session = waited(&paused(TRAFFIC, 12).reduce(Playback::Toggle), 300);
+    let session = waited(&paused(TRAFFIC, 12).reduce(Transport::Toggle), 300);
     let shown = Report::of(&session, None).expect("a report");
     assert!(shown.until() < session.playhead().time);
     assert_eq!(shown.exported(&session).until(), session.playhead().time);

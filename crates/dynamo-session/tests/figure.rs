@@ -6,7 +6,7 @@ use dynamo_session::course::outline::StepRole;
 use dynamo_session::host::figure::{self, ScriptError};
 use dynamo_session::host::queue::{Next, Queue};
 use dynamo_session::host::{Reported, act};
-use dynamo_session::session::{Playback, Session};
+use dynamo_session::session::{Session, Transport};
 use dynamo_sim::history::link::pack;
 use dynamo_sim::{Command, Moment};
 
@@ -92,7 +92,7 @@ fn queued_lines_tell_one_story_at_any_pace_from_any_start_and_out_of_sight() {
         let story = |options, is_visible, gap, lead| {
             let mut embed = Embed { is_visible, ..Embed::new(MILK, options) };
             if lead > 0 {
-                embed.session = waited(&embed.session.reduce(Playback::Toggle), lead);
+                embed.session = waited(&embed.session.reduce(Transport::Toggle), lead);
             }
             for lines in calls {
                 embed.queue(lines);
@@ -133,11 +133,11 @@ fn a_pause_holds_the_queue_until_play() {
     let mut embed = Embed::new(MILK, "&t=end");
     embed.queue("put basket tea\nget basket");
     embed.wait(500);
-    embed.session = embed.session.reduce(Playback::Toggle);
+    embed.session = embed.session.reduce(Transport::Toggle);
     let moment = embed.session.playhead();
     embed.wait(10_000);
     assert!(embed.session.playhead() == moment && !embed.queue.is_running());
-    embed.session = embed.session.reduce(Playback::Toggle);
+    embed.session = embed.session.reduce(Transport::Toggle);
     embed.finish();
     assert_eq!(embed.settled, ["tea tea"]);
 }
@@ -242,7 +242,7 @@ fn the_poster_is_only_a_picture() {
     assert!(Reported::at(&bare).advance(&session).is_empty());
     let [acted, acted_bare] = [&session, &bare].map(|start| act(start, "crash n5").expect("n5"));
     assert_eq!(script(&acted), script(&acted_bare));
-    let sought = session.reduce(Playback::Seek(Moment::default()));
+    let sought = session.reduce(Transport::Seek(Moment::default()));
     assert!([acted, sought, figure::play(&session)].iter().all(|next| next.poster().is_none()));
 }
 

@@ -4,7 +4,7 @@ use dynamo_lessons::practice::PracticeSet;
 use dynamo_session::course::results::Results;
 use dynamo_session::course::study::{Reader, Study};
 use dynamo_session::course::task::{GradedTask, Practice};
-use dynamo_session::session::{Action, Jump, Navigate, Playback, Session, UserInput};
+use dynamo_session::session::{Action, Jump, Navigate, Session, Transport, UserInput};
 use dynamo_sim::{Moment, Time};
 
 const LESSON: &str = "the-hint-that-comes-home";
@@ -111,7 +111,7 @@ fn a_problem_has_no_run_until_it_is_answered() {
     let is_empty = |it: &Session| it.document.run.get().script().lines.is_empty();
     let mut session = opened(&study, 0);
     for (step, task) in study.tasks.iter().enumerate() {
-        session = read(&session, [Reader::Turns(step), Reader::GoesOn]).reduce(Playback::Toggle);
+        session = read(&session, [Reader::Turns(step), Reader::GoesOn]).reduce(Transport::Toggle);
         assert!(
             session.reading().is_asking() && is_empty(&session) && !session.player.is_playing()
         );

@@ -7,7 +7,7 @@ use dynamo_explain::steps::noted;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::commands::proposal;
 use dynamo_session::course::study::{Reader, Study};
-use dynamo_session::session::{Action, Navigate, Playback, Session, Stored, Touring};
+use dynamo_session::session::{Action, Navigate, Session, Stored, Touring, Transport};
 use dynamo_session::tour::chapter::Chapter;
 use dynamo_session::tour::examples::RUNS;
 use dynamo_sim::{Moment, Run, Script, Setup};
@@ -189,7 +189,7 @@ fn a_client_that_appears_during_a_partition_is_on_one_side() {
 #[test]
 fn a_request_in_the_past_stops_at_its_own_result() {
     let all = run_of(&["c1 put basket milk", "c1 put basket tea", "crash n3", "c1 put basket jam"]);
-    let put = act(&all.reduce(Playback::Rewind), "c2 put basket ham");
+    let put = act(&all.reduce(Transport::Rewind), "c2 put basket ham");
     let request = put.player.request().expect("the user's request");
     assert!(view(&put).requests.get(&request).is_some_and(|it| it.ended.is_some()));
     assert!(view(&put).nodes.values().all(|it| it.is_up()), "the later crash has not played");

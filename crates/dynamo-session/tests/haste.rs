@@ -6,11 +6,12 @@ use dynamo_analysis::causality::Question;
 use dynamo_analysis::overview::Mode;
 use dynamo_core::Key;
 use dynamo_session::commands::presets::Preset;
-use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{
-    Action, Author, Branching, Explain, Jump, Layer, Navigate, Playback, Replaying, Select, Session,
+    Action, Author, Branching, Explain, Jump, Layer, Navigate, Replaying, Select, Session,
+    Transport,
 };
 use dynamo_session::store::{Message, Reply, WorkChange};
+use dynamo_session::tool::Tool;
 use dynamo_sim::history::Place;
 use dynamo_sim::{Command, TraceEvent};
 use page::Page;
@@ -142,7 +143,7 @@ fn a_seek_does_not_replace_a_change_of_branch() {
     });
     page.rest();
     assert_eq!(page.press(Branching::Visit(Place::Branch(0), seconds(9))), Reply::Waits);
-    page.press(Playback::Aim(seconds(8)));
+    page.press(Transport::Aim(seconds(8)));
     page.press(command("crash n2"));
     page.rest();
     let shown = script(page.session());
@@ -173,7 +174,7 @@ fn random_press(dice: &mut Dice, number: usize) -> Action {
         8 => dice.pick(&[|| Action::Undo, || Action::Redo] as &[fn() -> Action])(),
         9..=11 => typing(dice.pick(&["basket", "zebra", "shelf"])).into(),
         12 => Select::Mode(dice.pick(&[Mode::Keys, Mode::Gossip])).into(),
-        13 | 14 => Playback::Aim(seconds(1 + dice.below(8) as u64)).into(),
+        13 | 14 => Transport::Aim(seconds(1 + dice.below(8) as u64)).into(),
         _ => FRAME,
     }
 }
@@ -215,7 +216,7 @@ fn walk(seed: u64) {
                 detour(&mut hasty, way, false);
                 detour(&mut patient, way, true);
                 // A seek that still waited has been dropped, so both choose their moment and key anew.
-                presses = vec![Playback::Aim(seconds(3)).into(), typing("basket").into()];
+                presses = vec![Transport::Aim(seconds(3)).into(), typing("basket").into()];
             }
             _ => presses.push(random_press(&mut dice, number)),
         }

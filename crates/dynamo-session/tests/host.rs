@@ -1,7 +1,7 @@
 //! A page that drives its embed.
 
 use dynamo_session::host::{Reported, RequestResult, act, act_verbatim};
-use dynamo_session::session::{Jump, Playback, Session};
+use dynamo_session::session::{Jump, Session, Transport};
 use dynamo_sim::{Moment, Time};
 
 use crate::integration::driver::{asked, opened, script, submitted};
@@ -14,7 +14,7 @@ fn results(reported: &mut Reported, session: &Session) -> String {
 }
 
 fn at(session: &Session, seconds: u64) -> Session {
-    session.reduce(Playback::Seek(Moment::at(Time(seconds * 1_000_000))))
+    session.reduce(Transport::Seek(Moment::at(Time(seconds * 1_000_000))))
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! A large run is simulated in slices, however the user comes to it.
 
-use dynamo_session::session::{Action, Clock, Navigate, Playback, Session};
+use dynamo_session::session::{Action, Clock, Navigate, Session, Transport};
 use dynamo_session::shown::health::Report;
 use dynamo_session::store::{Message, Reply};
 use dynamo_sim::script::{Line, Trigger};
@@ -33,20 +33,20 @@ fn the_playhead_waits_for_a_far_click_after_stop_and_for_undo() {
     let page = opened();
     let stopped = page.reduce(Action::DismissNotice(page.notice.as_ref().unwrap().number));
     assert!(!stopped.is_loading());
-    let page = arrives(stopped.reduce(Playback::Aim(Moment::at(LATE))));
+    let page = arrives(stopped.reduce(Transport::Aim(Moment::at(LATE))));
     arrives(page.reduce(Navigate::Reset).reduce(Action::Undo));
 }
 
 #[test]
 #[ignore = "slow"]
 fn a_command_waits_for_the_time_that_is_being_opened_and_outlasts_a_drag() {
-    let mut store = store_of(&opened().reduce(Playback::Aim(Moment::at(LATE))));
+    let mut store = store_of(&opened().reduce(Transport::Aim(Moment::at(LATE))));
     assert_eq!(press(&mut store, command("c1 put basket milk")), Reply::Waits);
     assert!(store.session().document.run.known_until() < LATE);
     assert_eq!(store.session().saved().bookmark.unwrap().moment.time, LATE, "a reload keeps it");
     // The first time has been simulated already, and the second has not.
     for time in [Time(1), Time(800_000)] {
-        press(&mut store, Playback::Aim(Moment::at(time)));
+        press(&mut store, Transport::Aim(Moment::at(time)));
         assert!(store.progress().unwrap().text.contains("your action"), "{time:?}");
     }
     store.send(Message::Finish);

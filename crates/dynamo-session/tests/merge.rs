@@ -2,7 +2,7 @@
 
 use dynamo_core::{ClientId, RequestId};
 use dynamo_merge::{Choice, Rule, Start};
-use dynamo_session::session::{Action, Merge, Navigate, Playback, Session};
+use dynamo_session::session::{Action, Merge, Navigate, Session, Transport};
 use dynamo_sim::{Moment, Time};
 
 const READ: RequestId = RequestId { client: ClientId(3), operation: 1 };
@@ -15,7 +15,7 @@ fn table([first, one, again, other]: [&str; 4]) -> Session {
          at 300ms c2 put k {other:?} via n2\nat 400ms c3 get k\nuntil 500ms\n"
     );
     let open = Action::Navigate(Navigate::Open(Box::new(script.parse().expect("a script"))));
-    let end = Action::Playback(Playback::Seek(Moment::at(Time(500_000))));
+    let end = Action::Transport(Transport::Seek(Moment::at(Time(500_000))));
     Session::default().reduce(open).reduce(end).reduce(Action::Merge(Merge::Open(READ)))
 }
 
@@ -40,7 +40,7 @@ fn nothing_is_put_before_the_user_chooses_and_the_choice_survives_undo() {
     let row = session.selection.merging.as_ref().expect("a table").comparison().rows()[0].id;
     let chosen = draft(&session).with(row, Choice::Typed("6".into()));
     let session = session.reduce(Action::Merge(Merge::Choose(chosen.clone().into())));
-    assert!(!session.reduce(Playback::Rewind).is_merging(READ));
+    assert!(!session.reduce(Transport::Rewind).is_merging(READ));
     let put = session.reduce(Action::Merge(Merge::Put));
     assert!(put.text().contains(r#"{\"a\":6}"#), "{}", put.text());
     assert_eq!(*draft(&put.reduce(Action::Undo).reduce(Action::Merge(Merge::Open(READ)))), chosen);

@@ -8,7 +8,7 @@ use dynamo_scene::layout::Size;
 use dynamo_session::commands::merkle::MerkleStep;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::selection::topic::Topic;
-use dynamo_session::session::{Action, Jump, Navigate, Playback, Select, Session, UserInput};
+use dynamo_session::session::{Action, Jump, Navigate, Select, Session, Transport, UserInput};
 use itertools::Itertools;
 use strum::VariantArray;
 
@@ -75,23 +75,23 @@ fn traffic_leaves_merkle_and_gossip_on_the_stage() {
 fn the_steps_that_a_command_plays_past_leave_its_mode_alone() {
     let start = opened("setup textbook\nat 100ms put basket milk\nat 400ms get basket");
     let traffic =
-        start.reduce(Playback::Rewind).reduce(command("workload rate=5 length=unlimited"));
-    let resumed = traffic.reduce(Playback::Pause).reduce(Playback::Toggle);
+        start.reduce(Transport::Rewind).reduce(command("workload rate=5 length=unlimited"));
+    let resumed = traffic.reduce(Transport::Pause).reduce(Transport::Toggle);
     for session in [traffic, resumed] {
         let later = waited(&session, 3_000);
         let get = labels(&later).iter().position(|label| label.contains("get")).expect("a get");
         assert!(later.document.run.index().steps.over(later.playhead()) > get);
         assert_eq!(later.mode(), Mode::Keys);
-        assert_eq!(later.reduce(Playback::GoTo(0)).reduce(Playback::GoTo(get)).mode(), Mode::Key);
+        assert_eq!(later.reduce(Transport::GoTo(0)).reduce(Transport::GoTo(get)).mode(), Mode::Key);
     }
 }
 
 #[test]
 fn a_replay_shows_each_step_in_its_own_mode() {
     let joined = press(&played(&["c1 put basket milk"], Topic::Gossip), Preset::AddNode);
-    let start = joined.reduce(Playback::Rewind);
+    let start = joined.reduce(Transport::Rewind);
     assert_eq!(start.mode(), Mode::Key);
-    assert_eq!(waited(&start.reduce(Playback::Toggle), 20_000).mode(), Mode::Gossip);
+    assert_eq!(waited(&start.reduce(Transport::Toggle), 20_000).mode(), Mode::Gossip);
 }
 
 #[test]

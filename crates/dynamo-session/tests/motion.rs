@@ -10,7 +10,7 @@ use dynamo_scene::layout::Size;
 use dynamo_scene::shape::{Item, Shape};
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::document::player::Speed;
-use dynamo_session::session::{Action, Clock, Jump, Playback, Session, Touring, UserInput};
+use dynamo_session::session::{Action, Clock, Jump, Session, Touring, Transport, UserInput};
 use dynamo_session::tour::chapter::Chapter;
 use dynamo_session::trace::order::Way;
 use itertools::Itertools;
@@ -65,7 +65,7 @@ fn a_hint_flies_after_its_timeout_has_run_down() {
             shapes(frame, sizes()[0]).iter().any(|item| item.class == "hint-chip flying");
         if is_flying {
             assert_eq!(caption(frame), expected[4]);
-            assert_eq!(caption(&frame.reduce(Playback::Pause)), expected[4]);
+            assert_eq!(caption(&frame.reduce(Transport::Pause)), expected[4]);
         }
         if caption(frame) == expected[3] {
             assert!(view(frame).under_way.is_empty(), "the client has its response");
@@ -154,7 +154,7 @@ fn a_conflict_has_three_parts_and_its_values_pass_each_other() {
 #[test]
 fn last_write_wins_is_not_said_to_keep_both() {
     let script = "dynamo 1\nsetup versions=lww\nat 1ms c1 put k a\nat 1ms c2 put k b\nuntil 1s\n";
-    let texts = Recording::of(&opened(script), Action::Playback(Playback::Toggle)).texts();
+    let texts = Recording::of(&opened(script), Action::Transport(Transport::Toggle)).texts();
     assert!(texts.iter().all(|text| !text.contains("will keep")), "{texts:?}");
 }
 
@@ -180,7 +180,7 @@ fn with_reduced_motion_traffic_keeps_the_chosen_speed() {
     for traffic in [endless, command("workload rate=5 length=30s")] {
         let playing = free.reduce(traffic);
         for (speed, micros) in [(Speed::Fixed(10, 1), 9_000_000), (Speed::Fixed(1, 5), 180_000)] {
-            let before = playing.reduce(Playback::Speed(speed));
+            let before = playing.reduce(Transport::Speed(speed));
             let passed = before.reduce(Clock::Still).playhead().time.since(before.playhead().time);
             assert_eq!(passed.as_micros(), micros);
         }
@@ -195,7 +195,7 @@ fn a_crash_in_the_picture_applies_at_the_moment_on_screen() {
         // Between two steps, a command takes the next whole millisecond.
         assert!(crashed.playhead().time.0 - frame.playhead().time.0 <= 1_000);
         assert!(caption(&crashed).starts_with("n4 crashes"), "{}", caption(&crashed));
-        assert!(frame.reduce(Playback::Advance(Way::Forward)).playhead() >= put.rest.playhead());
+        assert!(frame.reduce(Transport::Advance(Way::Forward)).playhead() >= put.rest.playhead());
     }
 }
 
@@ -203,7 +203,7 @@ const STORY: &str = "dynamo 1\nsetup nodes=5 seed=7 positions=even\nat 0s crash 
 
 #[test]
 fn a_presented_step_begins_with_its_wait() {
-    let next = Action::Playback(Playback::Page(Way::Forward));
+    let next = Action::Transport(Transport::Page(Way::Forward));
     let hint = Recording::of(&after(&opened(STORY), next.clone()), next.clone());
     assert_dial(&hint, "The put succeeded. n1 still waits for n3.", "n3");
     let handoff = Recording::of(&after(&hint.rest, next.clone()), next);
@@ -215,7 +215,7 @@ fn an_authors_caption_stays_for_its_whole_step() {
     let script = STORY
         .replace("at 100ms", "# Put.\n# [hint] Hint.\nat 100ms")
         .replace("at 1s", "# Back.\n# [handoff] Home.\nat 1s");
-    let texts = Recording::of(&opened(&script), Action::Playback(Playback::Toggle)).texts();
+    let texts = Recording::of(&opened(&script), Action::Transport(Transport::Toggle)).texts();
     assert_eq!(texts, ["n3 crashes.", "Put.", "Hint.", "Back.", "Home."]);
 }
 

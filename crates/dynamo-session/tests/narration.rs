@@ -7,7 +7,7 @@ use dynamo_explain::steps::{Caption, Cue, StepKind};
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::document::player::Speed;
 use dynamo_session::session::{
-    Action, Clock, Navigate, Playback, Select, Session, Stored, UserInput,
+    Action, Clock, Navigate, Select, Session, Stored, Transport, UserInput,
 };
 use dynamo_session::shown::ring_data::RingData;
 use dynamo_session::tour::examples::RUNS;
@@ -157,7 +157,7 @@ fn every_example_can_be_read_at_automatic_and_at_high_speed() {
         let opened =
             Session::default().reduce(Navigate::Open(Box::new(example.script().parse().unwrap())));
         for speed in [Speed::Automatic, Speed::Fixed(1, 1)] {
-            let seen = watch(opened.reduce(Playback::Speed(speed)).reduce(Playback::Toggle));
+            let seen = watch(opened.reduce(Transport::Speed(speed)).reduce(Transport::Toggle));
             assert!(seen.captions.iter().all(|it| it.len() <= 90), "{:#?}", seen.captions);
         }
     }
@@ -169,7 +169,7 @@ fn captions_that_come_too_quickly_are_skipped_and_do_not_stall_playback() {
     let script = format!("dynamo 1\n{}until 50ms\n", lines.collect::<String>());
     let opened =
         Session::default().reduce(Navigate::Open(Box::new(script.parse().expect("a script"))));
-    let seen = watch(opened.reduce(Playback::Toggle));
+    let seen = watch(opened.reduce(Transport::Toggle));
     assert!((3..20).contains(&seen.captions.len()) && seen.playing < 20.0, "{:?}", seen.captions);
 }
 
@@ -236,7 +236,7 @@ fn an_outage_is_told_from_the_hint_to_its_handoff() {
     assert_eq!(all[3..5], ["n1 waits for n3.", "n3 is down. Timeout: n1 sends A to fallback n4."]);
     assert_eq!(all[all.len() - 1], "Put succeeded: fallback n4 counted toward W.");
     // Meanwhile n4 offers the hint to the dead node, which is no handoff.
-    let waited = written.reduce(Playback::Seek(dynamo_sim::Moment::at(Time(5_000_000))));
+    let waited = written.reduce(Transport::Seek(dynamo_sim::Moment::at(Time(5_000_000))));
     assert_eq!(caption(&waited), first[5]);
     assert_eq!(
         told(&waited, "restart n3"),
@@ -272,11 +272,11 @@ fn a_wipe_at_any_point_of_a_repair_is_not_followed_by_its_success() {
     let mut repairing = watched(&cluster("nodes=5"), &[PUT, "wipe n3", "restart n3"]);
     let mut wipes = 0;
     loop {
-        repairing = repairing.reduce(Playback::Step(Way::Forward));
+        repairing = repairing.reduce(Transport::Step(Way::Forward));
         let mut wiped = start(&repairing, "wipe n3");
         assert!(caption(&wiped).starts_with("n3's disk is wiped"), "{}", caption(&wiped));
         for _ in 0..3 {
-            wiped = wiped.reduce(Playback::Step(Way::Forward));
+            wiped = wiped.reduce(Transport::Step(Way::Forward));
             assert!(!caption(&wiped).contains("synchronized"));
         }
         wipes += 1;
@@ -324,7 +324,7 @@ fn after_a_wipe_and_restart_a_get_comes_before_anti_entropy() {
     let mut session = watched(&cluster("nodes=5 read-repair=off"), &lines);
     assert!(!stores_basket(&session, 3));
     for words in ["lead to basket", "synchronized basket"] {
-        session = watch(session.reduce(Playback::Advance(Way::Forward))).session;
+        session = watch(session.reduce(Transport::Advance(Way::Forward))).session;
         assert!(caption(&session).contains(words), "{}", caption(&session));
     }
     assert!(stores_basket(&session, 3));
@@ -335,7 +335,7 @@ fn a_caption_does_not_outlast_its_fault() {
     let at = |lines: &str, millis: u64| {
         opened(&format!("setup nodes=5\nat 0s workload rate=20 length=unlimited\n{lines}"))
             .reduce(Select::Mode(Mode::Key))
-            .reduce(Playback::Seek(Moment::at(Time(millis * 1_000))))
+            .reduce(Transport::Seek(Moment::at(Time(millis * 1_000))))
     };
     let play_to = |mut session: Session, millis: u64| {
         while session.playhead().time < Time(millis * 1_000) {
@@ -348,7 +348,7 @@ fn a_caption_does_not_outlast_its_fault() {
         ("at 1s crash n2\nat 1s cut n1 n2 c1 from n3 n4 n5 c2", "heal", "separates"),
         ("at 1s crash n3", "restart n3", "crashes"),
     ] {
-        let scripted = at(&format!("{faults}\nat 1200ms {remedy}"), 900).reduce(Playback::Toggle);
+        let scripted = at(&format!("{faults}\nat 1200ms {remedy}"), 900).reduce(Transport::Toggle);
         let scripted = play_to(scripted, 1_100);
         assert!(caption(&scripted).contains(words), "{}", caption(&scripted));
         let recovered = at(faults, 1_100).reduce(Action::InTurn(UserInput::Recover));

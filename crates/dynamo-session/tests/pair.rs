@@ -3,7 +3,7 @@
 
 use dynamo_core::NodeId;
 use dynamo_session::document::Comparison;
-use dynamo_session::session::{Action, Branching, Clock, Navigate, Playback, Session, UserInput};
+use dynamo_session::session::{Action, Branching, Clock, Navigate, Session, Transport, UserInput};
 use dynamo_session::tour::examples;
 use dynamo_session::trace::order::Way;
 use dynamo_sim::history::{Place, Saved};
@@ -18,7 +18,7 @@ fn page() -> Session {
 }
 
 fn at(micros: u64) -> Action {
-    Action::Playback(Playback::Seek(Moment::at(Time(micros))))
+    Action::Transport(Transport::Seek(Moment::at(Time(micros))))
 }
 
 fn crash(node: u16) -> Action {
@@ -34,7 +34,7 @@ fn says(session: &Session) -> &str {
 }
 
 fn until(name: &'static str, node: Option<u16>) -> Action {
-    Action::Playback(Playback::RunUntil(Condition { name, node: node.map(NodeId) }))
+    Action::Transport(Transport::RunUntil(Condition { name, node: node.map(NodeId) }))
 }
 
 /// A crash of n2 at 500 ms on a branch, beside the original run.
@@ -56,7 +56,7 @@ fn a_branch_is_drawn_after_its_original_and_both_outlast_the_comparison() {
 #[test]
 fn two_runs_go_on_in_step_and_stop_at_the_events_of_either() {
     let page = compared();
-    let mut page = page.reduce(Playback::Toggle);
+    let mut page = page.reduce(Transport::Toggle);
     let mut frames = 0;
     while page.player.is_playing() {
         page = page.reduce(Clock::Tick(1000.0 / 60.0));
@@ -73,11 +73,11 @@ fn two_runs_go_on_in_step_and_stop_at_the_events_of_either() {
     let mut page = page.reduce(at(500_001));
     assert!(stops.len() > 30);
     for stop in &stops {
-        page = page.reduce(Playback::Step(Way::Forward));
+        page = page.reduce(Transport::Step(Way::Forward));
         assert_eq!(page.playhead(), *stop);
     }
     for stop in stops.iter().rev().skip(1) {
-        page = page.reduce(Playback::Step(Way::Back));
+        page = page.reduce(Transport::Step(Way::Back));
         assert_eq!(page.playhead(), *stop);
     }
 }
@@ -179,7 +179,7 @@ fn what_does_not_happen_is_said_with_the_bound_and_can_be_looked_for_further() {
 fn a_search_ends_where_somebody_stops_it_and_whatever_else_he_does() {
     let page = page().reduce(until("hint-lost", None)).reduce(Clock::SearchOn);
     let far = page.playhead();
-    let stopped = page.clone().reduce(Playback::Pause);
+    let stopped = page.clone().reduce(Transport::Pause);
     assert!(stopped.player.search().is_none() && stopped.playhead() == far);
     assert!(stopped.clone().reduce(Clock::SearchOn).playhead() == far);
     assert!(page.reduce(crash(1)).player.search().is_none());

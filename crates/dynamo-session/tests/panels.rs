@@ -6,10 +6,10 @@ use dynamo_analysis::pick::Pick;
 use dynamo_core::NodeId;
 use dynamo_session::commands::what_if::WhatIf;
 use dynamo_session::selection::panel::Panel;
-use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{
-    Action, Explain, Jump, Navigate, Playback, Replaying, Select, Session,
+    Action, Explain, Jump, Navigate, Replaying, Select, Session, Transport,
 };
+use dynamo_session::tool::Tool;
 use dynamo_session::trace::order::Way;
 use dynamo_sim::trace::EventId;
 
@@ -52,7 +52,7 @@ fn a_tool_opens_on_top_and_keeps_the_selection_and_the_time() {
 #[test]
 fn a_row_of_the_log_keeps_the_log_and_stays_selected_after_its_details() {
     let log = after(&[Select::Tool(Some(Tool::Log)), Select::Pick(NODE), Select::Close]);
-    let marked = log.reduce(Playback::Show(EventId(3), NODE));
+    let marked = log.reduce(Transport::Show(EventId(3), NODE));
     assert_eq!(seen(&marked), (Panel::Tool(Tool::Log), NODE));
     let details = marked.reduce(Select::Pick(NODE));
     assert_eq!(seen(&details), (Panel::Inspector, NODE));
@@ -87,7 +87,7 @@ fn the_laboratory_covers_a_sample_run_only_when_the_user_goes_back() {
     let onward: [Action; 5] = [
         Replaying::Open(WhatIf::new(vec![("w", "3".into())])).into(),
         command("c1 put basket milk"),
-        Playback::Advance(Way::Forward).into(),
+        Transport::Advance(Way::Forward).into(),
         Select::Mode(Mode::Keys).into(),
         Navigate::Reset.into(),
     ];

@@ -7,7 +7,7 @@ use dynamo_check::audit::health::ClientOutcome;
 use dynamo_lab::health::period::Period;
 use dynamo_session::address::options::{Screen, with_options, with_options_and_layers};
 use dynamo_session::address::{embedded_fragment, fragment};
-use dynamo_session::session::{Action, Clock, Explain, Playback, Select, Session};
+use dynamo_session::session::{Action, Clock, Explain, Select, Session, Transport};
 use dynamo_session::shown::health::{Report, counts};
 use dynamo_sim::{Moment, Time};
 
@@ -27,7 +27,7 @@ fn seconds(count: u64) -> Time {
 }
 
 fn at(count: u64) -> Session {
-    opened(OUTAGE).reduce(Playback::Seek(Moment::at(seconds(count))))
+    opened(OUTAGE).reduce(Transport::Seek(Moment::at(seconds(count))))
 }
 
 fn report(session: &Session) -> Rc<Report> {
@@ -102,7 +102,7 @@ fn figures_that_follow_the_playhead_equal_those_that_are_counted_anew() {
         let session = match &last {
             None => at(second),
             Some((session, _)) => {
-                Session::reduce(session, Playback::Seek(Moment::at(seconds(second))))
+                Session::reduce(session, Transport::Seek(Moment::at(seconds(second))))
             }
         };
         let followed = Report::of(&session, last.map(|(_, report)| report)).expect("traffic");
@@ -113,10 +113,10 @@ fn figures_that_follow_the_playhead_equal_those_that_are_counted_anew() {
 
 #[test]
 fn with_reduced_motion_each_still_counts_up_to_its_playhead() {
-    let start = Playback::Seek(Moment::at(Time(2_345_678)));
-    let still = opened(OUTAGE).reduce(start).reduce(Playback::Toggle).reduce(Clock::Still);
+    let start = Transport::Seek(Moment::at(Time(2_345_678)));
+    let still = opened(OUTAGE).reduce(start).reduce(Transport::Toggle).reduce(Clock::Still);
     assert!(still.player.is_playing());
-    assert_eq!(counted(&still), counted(&still.reduce(Playback::Pause)));
+    assert_eq!(counted(&still), counted(&still.reduce(Transport::Pause)));
 }
 
 #[test]

@@ -10,7 +10,7 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use dynamo_core::{ClientId, NodeId};
 use dynamo_scene::layout::Size;
 use dynamo_session::commands::presets::Preset;
-use dynamo_session::session::{Action, Playback, Select, Session};
+use dynamo_session::session::{Action, Select, Session, Transport};
 use dynamo_sim::View;
 
 use crate::integration::driver::checks::picture::{SIZES, check_at, check_node_reach, check_room};
@@ -226,7 +226,7 @@ fn a_path_stays_until_the_next_thing_happens() {
     let session = after(&session, command("c1 put basket tea via n1"));
     assert_eq!(lines(&session), (3, 1, true));
     let later = session.playhead().time + dynamo_core::Duration::seconds(30);
-    let session = session.reduce(Playback::Seek(dynamo_sim::Moment::at(later)));
+    let session = session.reduce(Transport::Seek(dynamo_sim::Moment::at(later)));
     assert_eq!(lines(&session), (3, 1, true), "time alone changes nothing");
     let session = after(&session, command("restart n3"));
     assert_eq!(lines(&session), (1, 0, false));

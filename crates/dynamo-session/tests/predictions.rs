@@ -4,7 +4,7 @@
 use dynamo_analysis::overview::Mode;
 use dynamo_scene::layout::Size;
 use dynamo_scene::shape::Item;
-use dynamo_session::session::{Action, Navigate, Playback, Session, Touring};
+use dynamo_session::session::{Action, Navigate, Session, Touring, Transport};
 use dynamo_session::shown::ring_data::{Frame, RingData};
 use dynamo_session::tour::chapter::Chapter;
 use dynamo_session::tour::prediction::Prediction;
@@ -43,7 +43,7 @@ fn verdict(session: &Session) -> Option<String> {
 /// Gives each answer, and returns the one that is right.
 fn right_answer(session: &Session) -> Option<&'static str> {
     let answers = prediction(session).expect("a prediction").answers();
-    let skipped = after(session, Playback::Page(Way::Forward));
+    let skipped = after(session, Transport::Page(Way::Forward));
     assert_eq!(verdict(&skipped), None);
     let verdicts = (0..answers.len()).map(|answer| {
         let result = after(session, Touring::Predict(answer));
@@ -101,12 +101,12 @@ fn a_verdict_belongs_to_its_result_only() {
     let expected = verdict(&result);
     assert!(expected.is_some());
 
-    let paused = playing.reduce(Playback::Seek(Moment::at(Time(30_000))));
+    let paused = playing.reduce(Transport::Seek(Moment::at(Time(30_000))));
     assert_eq!(
         (verdict(&paused), verdict(&after(&paused, Touring::Next))),
         (None, expected.clone())
     );
-    let back = after(&result, Playback::Page(Way::Back));
+    let back = after(&result, Transport::Page(Way::Back));
     assert_eq!((verdict(&back), verdict(&after(&back, Touring::Next))), (None, expected));
 
     let undone = after(&result, Action::Undo);
@@ -114,7 +114,7 @@ fn a_verdict_belongs_to_its_result_only() {
         after(&result, Touring::Next),
         after(&result, Touring::Predict(0)),
         after_all(&result, &["crash n5"]),
-        after(&undone, Playback::Page(Way::Forward)),
+        after(&undone, Transport::Page(Way::Forward)),
         after_all(&undone, &["c1 put basket \"milk, tea\" via n1"]),
         undone,
     ] {
@@ -166,7 +166,7 @@ fn the_ring_keeps_the_stage_for_read_repair_and_for_the_summary() {
     );
     let last = stops(Chapter::Gossip).pop().expect("a stop");
     assert_eq!(last.mode(), Mode::Key);
-    assert_eq!(after(&last, Playback::Page(Way::Back)).mode(), Mode::Gossip);
+    assert_eq!(after(&last, Transport::Page(Way::Back)).mode(), Mode::Gossip);
 }
 
 #[test]

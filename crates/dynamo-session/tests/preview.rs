@@ -6,7 +6,7 @@ use dynamo_session::course::progress::lessons;
 use dynamo_session::course::study::{Reader, Study};
 use dynamo_session::course::task::GradedTask;
 use dynamo_session::files::opening;
-use dynamo_session::session::{Action, Jump, Navigate, Playback, Presenting, Session};
+use dynamo_session::session::{Action, Jump, Navigate, Presenting, Session, Transport};
 use dynamo_session::trace::order::Way;
 use dynamo_sim::{Moment, Time};
 use dynamo_testkit::released::sample;
@@ -69,9 +69,9 @@ fn nothing_leads_past_the_exercise_or_to_its_solution() {
         Action::Read(Reader::GoesOn),
         Action::Read(Reader::GivesUp),
         Action::Read(Reader::Turns(exercise + 1)),
-        Playback::Page(Way::Forward).into(),
-        Playback::Advance(Way::Forward).into(),
-        Playback::Seek(Moment::at(Time(5_000_000))).into(),
+        Transport::Page(Way::Forward).into(),
+        Transport::Advance(Way::Forward).into(),
+        Transport::Seek(Moment::at(Time(5_000_000))).into(),
     ];
     let presented = [Presenter::Student, Presenter::Speaker, Presenter::Teacher]
         .map(|presenter| preview.reduce(Presenting::Begin(presenter)));

@@ -8,7 +8,7 @@ use dynamo_core::NodeId;
 use dynamo_scene::layout::Size;
 use dynamo_scene::stage::{GET_THROUGH, RELEASE};
 use dynamo_session::commands::presets::Preset;
-use dynamo_session::session::{Action, Clock, Jump, Playback, Select, Session, UserInput};
+use dynamo_session::session::{Action, Clock, Jump, Select, Session, Transport, UserInput};
 use dynamo_session::shown::ring_data::{Frame, RingData};
 use dynamo_session::status::Concern;
 use dynamo_session::trace::hold;
@@ -76,7 +76,7 @@ fn faults_joins_and_other_clients_act_at_the_moment_on_screen() {
     let presets = [Preset::CrashReplica, Preset::Partition, Preset::AddNode].map(Action::now);
     let commands = ["crash n1", "slow n2 10", "set w=3", "c2 get basket", "c2 put basket tea"];
     for action in presets.into_iter().chain(commands.map(aimed)) {
-        for state in [&playing, &playing.reduce(Playback::Pause)] {
+        for state in [&playing, &playing.reduce(Transport::Pause)] {
             let next = state.reduce(action.clone());
             assert_eq!(next.notice, None);
             assert_eq!(last_command_at(&next).time, state.playhead().time, "{action:?}");
@@ -133,7 +133,7 @@ fn a_held_write_makes_a_stale_read_until_it_is_released() {
             assert_eq!(status(&released, 3), ReplicaStatus::Current);
         }
 
-        let later = stale.reduce(Playback::Seek(Moment::at(Time(5_000_000))));
+        let later = stale.reduce(Transport::Seek(Moment::at(Time(5_000_000))));
         assert_eq!(status(&later, 3), ReplicaStatus::Current);
         let released = later.reduce(release).reduce(Jump::ToResult);
         assert!(caption(&released).starts_with("Released, but nothing changes: n3 has"));
@@ -200,9 +200,9 @@ fn a_repeated_action_takes_at_most_four_seconds() {
 #[test]
 fn a_restart_in_the_past_restarts_the_node_there() {
     for (lines, way) in [
-        (&["crash n3", "restart n3"][..], Action::Playback(Playback::Step(Way::Back))),
-        (&[PUT, "crash n3", "restart n3"], Action::Playback(Playback::Advance(Way::Back))),
-        (&["crash n3", PUT, "restart n3", PUT], Action::Playback(Playback::Advance(Way::Back))),
+        (&["crash n3", "restart n3"][..], Action::Transport(Transport::Step(Way::Back))),
+        (&[PUT, "crash n3", "restart n3"], Action::Transport(Transport::Advance(Way::Back))),
+        (&["crash n3", PUT, "restart n3", PUT], Action::Transport(Transport::Advance(Way::Back))),
     ] {
         let mut past = clicked(lines);
         while view(&past).nodes[&NodeId(3)].is_up() {

@@ -10,7 +10,7 @@ use dynamo_session::address::practice_link::seed_of;
 use dynamo_session::course::results::Results;
 use dynamo_session::course::study::Study;
 use dynamo_session::merge::Merging;
-use dynamo_session::session::{Action, Navigate, Playback, Session, Touring};
+use dynamo_session::session::{Action, Navigate, Session, Touring, Transport};
 use dynamo_session::tour::examples;
 use dynamo_sim::history::Saved;
 use dynamo_sim::history::link::Link;
@@ -254,7 +254,7 @@ fn a_script_keeps_the_captions_modes_and_views_of_its_steps() {
         let page = file(&text);
         assert_shows(&page, &text);
         let count = page.document.run.index().steps.all().len();
-        let mut steps = (0..count).map(|step| page.reduce(Playback::GoTo(step)));
+        let mut steps = (0..count).map(|step| page.reduce(Transport::GoTo(step)));
         for step in list(&narration) {
             let field = |name: &str| step[name].as_str().expect(name);
             let is_it = |page: Session| {

@@ -3,7 +3,7 @@
 use dynamo_core::{ClientId, RequestId};
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::commands::what_if::WhatIf;
-use dynamo_session::session::{Action, Jump, Playback, Replaying, Select, Session, UserInput};
+use dynamo_session::session::{Action, Jump, Replaying, Select, Session, Transport, UserInput};
 use dynamo_session::shown::replay::Comparison;
 use dynamo_session::trace::order::Way;
 use dynamo_session::trace::shared::SharedRun;
@@ -75,16 +75,16 @@ fn one_patient_client_gets_no_siblings_from_a_replay_whose_quorums_overlap() {
 fn a_client_waits_for_its_own_response_although_the_user_has_not_waited_for_the_rest() {
     let mut session = with_setup("textbook w=1");
     for line in [DOG, CAT] {
-        session = session.reduce(aimed(line)).reduce(Playback::Pause);
+        session = session.reduce(aimed(line)).reduce(Transport::Pause);
     }
-    let session = after_all(&session.reduce(Playback::Toggle).reduce(Jump::ToResult), &[GET]);
+    let session = after_all(&session.reduce(Transport::Toggle).reduce(Jump::ToResult), &[GET]);
     let adopted = replayed(&session, what_if(&[("w", "3")])).reduce(Replaying::Adopt);
     assert_eq!(most_siblings(&adopted), 1, "{}", script(&adopted));
 }
 
 #[test]
 fn a_race_stays_one() {
-    let racing = clicked(&[DOG]).reduce(aimed(CAT)).reduce(Playback::Pause);
+    let racing = clicked(&[DOG]).reduce(aimed(CAT)).reduce(Transport::Pause);
     let session = after(&racing, aimed("c2 put pet fish"));
     let adopted = replayed(&session, what_if(&[("w", "3")])).reduce(Replaying::Adopt);
     let view = end(&adopted.document.run);
@@ -127,7 +127,7 @@ fn a_replay_opens_at_the_first_result_that_differs() {
     assert!(own.result.unwrap().1.starts_with("Succeeded"));
     assert!(replay.result.unwrap().1.starts_with("Timed out"));
     assert_eq!(neighbours, [true, true]);
-    let earlier = session.reduce(Playback::Step(Way::Back));
+    let earlier = session.reduce(Transport::Step(Way::Back));
     assert!(opening(&earlier).starts_with("Step 3 of 5: crash n2"), "{}", opening(&earlier));
 }
 
@@ -183,7 +183,7 @@ fn a_change_of_the_quorum_is_also_offered_after_rewinding() {
     let split = "partition n1 n2 n5 c1 from n3 n4 c2";
     let own = clicked(&["c1 put basket a", split, "c1 put basket b", "c2 get basket", "heal"]);
     let get = labels(&own).iter().position(|label| label.contains("get")).expect("a get");
-    let rewound = after(&own.reduce(Playback::GoTo(get)), command("set r=3"));
+    let rewound = after(&own.reduce(Transport::GoTo(get)), command("set r=3"));
     let offer = rewound.replay_offer(&view(&rewound)).expect("an offer");
     assert_eq!(offer.question, "What if R had been 3 all along?");
     assert!(Comparison::of(&offered(&rewound)).is_some());
@@ -228,7 +228,7 @@ fn captions_stay_and_whatever_would_be_lost_makes_a_copy() {
     assert!(script(&kept).contains("My words") && view(&kept).nodes.len() == 7);
     assert_eq!(kept.handle(), own.handle());
 
-    let branched = after(&own.reduce(Playback::GoTo(0)), command("crash n1"));
+    let branched = after(&own.reduce(Transport::GoTo(0)), command("crash n1"));
     for original in [captioned(1), branched] {
         let copy = replayed(&original, what_if(&[("w", "3")])).reduce(Replaying::Adopt);
         assert!(copy.handle() != original.handle() && copy.has(original.handle()));

@@ -1,6 +1,6 @@
 //! Captions and "Why?" name the right versions, and report only what has happened.
 
-use dynamo_session::session::{Playback, Session};
+use dynamo_session::session::{Session, Transport};
 
 use super::answers::{assert_says, explanation};
 use super::driver::first_clicks::Click;
@@ -10,7 +10,7 @@ use super::driver::{after, caption, clicked, labels, opened, view};
 /// A script on the textbook cluster at its last step. ` / ` separates its lines.
 fn played(script: &str) -> Session {
     let session = opened(&format!("setup textbook {}", script.replace(" / ", "\n")));
-    session.reduce(Playback::GoTo(labels(&session).len() - 1))
+    session.reduce(Transport::GoTo(labels(&session).len() - 1))
 }
 
 fn captions(session: &Session) -> String {

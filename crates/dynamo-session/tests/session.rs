@@ -8,7 +8,7 @@ use dynamo_analysis::pick::Pick;
 use dynamo_core::{Duration, NodeId};
 use dynamo_session::course::study::Study;
 use dynamo_session::session::{
-    Action, Branching, Clock, Navigate, Playback, Select, Session, Stored, UserInput,
+    Action, Branching, Clock, Navigate, Select, Session, Stored, Transport, UserInput,
 };
 use dynamo_session::tour::examples;
 use dynamo_session::trace::order::Way;
@@ -25,7 +25,7 @@ fn page() -> Session {
 }
 
 fn at(micros: u64) -> Action {
-    Action::Playback(Playback::Seek(Moment::at(Time(micros))))
+    Action::Transport(Transport::Seek(Moment::at(Time(micros))))
 }
 
 fn text(session: &Session) -> String {
@@ -153,7 +153,7 @@ fn a_run_that_is_full_says_so_where_it_stops() {
     assert!(page.document.run.index().full && page.playhead().time < Time(60_000_000));
     let notice = page.notice.clone().expect("a sentence");
     assert!(notice.text.starts_with("The run reached the limit of 1,000,000 events"), "{notice:?}");
-    let page = page.reduce(Playback::Toggle);
+    let page = page.reduce(Transport::Toggle);
     assert!(!page.player.is_playing(), "there is nothing to play");
     assert!(page.reduce(at(1_000_000)).playhead() == Moment::at(Time(1_000_000)));
 }
@@ -228,19 +228,19 @@ fn a_step_forward_and_a_step_back_meet() {
     let mut page = page();
     let mut places = vec![page.playhead()];
     for _ in 0..30 {
-        page = page.reduce(Playback::Step(Way::Forward));
+        page = page.reduce(Transport::Step(Way::Forward));
         assert!(page.playhead() > places[places.len() - 1]);
         places.push(page.playhead());
     }
     for place in places.iter().rev().skip(1) {
-        page = page.reduce(Playback::Step(Way::Back));
+        page = page.reduce(Transport::Step(Way::Back));
         assert_eq!(page.playhead(), *place);
     }
 }
 
 #[test]
 fn automatic_time_shows_every_event_and_wastes_little_on_silence() {
-    let mut page = page().reduce(Playback::Toggle);
+    let mut page = page().reduce(Transport::Toggle);
     let told = page.document.run.index().told.clone();
     let (mut frames, mut shown) = (0, 0);
     while page.player.is_playing() {
@@ -271,7 +271,7 @@ until 60s
 ";
     let saved: Saved = text.parse().expect("a script");
     let mut page = Session::default().begun_by(Navigate::Open(Box::new(saved)));
-    page = page.reduce(Playback::Toggle);
+    page = page.reduce(Transport::Toggle);
     let (mut frames, mut at_crash) = (0, None);
     while page.player.is_playing() {
         page = page.reduce(Clock::Tick(1000.0 / 60.0));
@@ -290,7 +290,7 @@ until 60s
 
 #[test]
 fn behind_the_end_of_the_script_the_world_goes_on() {
-    let mut page = page().reduce(at(8_000_000)).reduce(Playback::Toggle);
+    let mut page = page().reduce(at(8_000_000)).reduce(Transport::Toggle);
     for _ in 0..2_000 {
         page = page.reduce(Clock::Tick(100.0));
     }
@@ -385,7 +385,7 @@ fn play_leads_through_a_lesson_step_by_step_and_waits_at_its_questions() {
     let mut page = Session::default().reduce(Navigate::Study(Box::new(study.clone()), 0));
     // The third step asks for a prediction, and in the fifth the reader acts.
     for (step, plays) in [(0, true), (1, true), (2, false), (2, true), (3, true), (4, false)] {
-        page = page.reduce(Playback::Toggle);
+        page = page.reduce(Transport::Toggle);
         assert_eq!(
             (page.document.study().map(|it| it.step), page.player.is_playing()),
             (Some(step), plays)
@@ -395,7 +395,7 @@ fn play_leads_through_a_lesson_step_by_step_and_waits_at_its_questions() {
             assert_eq!(page.playhead(), study.ends(step), "time stops where the step is over");
         }
     }
-    let page = page.reduce(Playback::Toggle);
+    let page = page.reduce(Transport::Toggle);
     assert!(
         page.player.is_playing() && page.player.stop().is_none(),
         "here time is the reader's own"

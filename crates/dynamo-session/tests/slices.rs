@@ -5,8 +5,8 @@ use dynamo_analysis::overview::Mode;
 use dynamo_session::commands::what_if::WhatIf;
 use dynamo_session::selection::why::{self, Answer};
 use dynamo_session::session::{
-    Action, Author, Branching, Clock, Explain, Jump, Navigate, OfferSearch, Playback, Replaying,
-    Select, Session,
+    Action, Author, Branching, Clock, Explain, Jump, Navigate, OfferSearch, Replaying, Select,
+    Session, Transport,
 };
 use dynamo_session::storage::library::Library;
 use dynamo_session::storage::workspace::Workspace;
@@ -95,7 +95,7 @@ fn edits_of_many_steps_end_as_they_do_at_once() {
             Replaying::Open(WhatIf::new(vec![("r", "3".into())])).into(),
             Replaying::Simulate.into(),
             Replaying::Adopt.into(),
-            Playback::GoTo(dice.below(9)).into(),
+            Transport::GoTo(dice.below(9)).into(),
             command("crash n2"),
             Action::Undo,
         ];
@@ -126,11 +126,11 @@ const TRAFFIC: &str = "setup nodes=5\nat 0s workload rate=50 keys=20 length=unli
 #[test]
 fn actions_under_traffic_end_as_they_do_at_once() {
     let actions = vec![
-        Playback::Aim(seconds(25)).into(),
+        Transport::Aim(seconds(25)).into(),
         Branching::Vary(compared_with("strict")).into(),
         command("crash n2"),
         Action::Undo,
-        Playback::Aim(seconds(12)).into(),
+        Transport::Aim(seconds(12)).into(),
         command("slow n3 10"),
     ];
     assert!(compare(&opened(TRAFFIC), actions) >= 4);
@@ -144,7 +144,7 @@ fn stale_reads(count: u32) -> (Session, Question) {
     };
     let pairs: String = (0..count).map(pair).collect();
     let text = format!("setup textbook r=1 w=1\nat 0s partition n1 from n2 n3 n4 n5\n{pairs}");
-    let session = opened(&text).reduce(Playback::Aim(seconds(u64::from(count) / 10 + 1)));
+    let session = opened(&text).reduce(Transport::Aim(seconds(u64::from(count) / 10 + 1)));
     let last = session.document.run.audit().flags().last().expect("a stale read").event;
     (session, Question::Event(last))
 }
@@ -246,7 +246,7 @@ fn the_pages_own_work_gives_way_to_a_command_and_begins_again_if_its_view_is_ope
 
     // While a replay is open, a step turns to another of its commands.
     let mut store = replaying();
-    assert_eq!(press(&mut store, Playback::Step(Way::Forward)), Reply::Applied);
+    assert_eq!(press(&mut store, Transport::Step(Way::Forward)), Reply::Applied);
     assert_eq!(store.due(), Some(Due::AfterPaint));
     while store.due().is_some() {
         store.work();
@@ -260,7 +260,7 @@ fn no_step_simulates_much() {
     let mut store = store_of(&session);
     let work = || session.document.run.get().work();
     let mut before = work();
-    assert_eq!(press(&mut store, Playback::Aim(seconds(40))), Reply::Waits);
+    assert_eq!(press(&mut store, Transport::Aim(seconds(40))), Reply::Waits);
     while store.is_waiting() {
         assert!(work() - before < 15_000 * EVENT_WORK);
         before = work();
@@ -270,15 +270,15 @@ fn no_step_simulates_much() {
 
 #[test]
 fn a_command_follows_the_last_seek_while_the_view_changes_and_time_stands_still() {
-    let mut store = store_of(&opened(TRAFFIC).reduce(Playback::Toggle));
+    let mut store = store_of(&opened(TRAFFIC).reduce(Transport::Toggle));
     for (action, reply) in [
-        (Playback::Aim(seconds(60)).into(), Reply::Waits),
-        (Playback::Aim(seconds(30)).into(), Reply::Waits),
+        (Transport::Aim(seconds(60)).into(), Reply::Waits),
+        (Transport::Aim(seconds(30)).into(), Reply::Waits),
         (command("crash n2"), Reply::Waits),
         (command("crash n3"), Reply::Busy),
         (FRAME, Reply::Busy),
-        (Playback::Aim(seconds(50)).into(), Reply::Waits),
-        (Playback::Aim(seconds(31)).into(), Reply::Waits),
+        (Transport::Aim(seconds(50)).into(), Reply::Waits),
+        (Transport::Aim(seconds(31)).into(), Reply::Waits),
         (Select::Mode(Mode::Gossip).into(), Reply::Applied),
     ] {
         assert_eq!(press(&mut store, action), reply);
@@ -295,7 +295,7 @@ fn a_command_follows_the_last_seek_while_the_view_changes_and_time_stands_still(
 #[test]
 fn stop_discards_the_waiting_command_and_keeps_the_view() {
     let mut store = store_of(&opened(TRAFFIC));
-    press(&mut store, Playback::Aim(seconds(60)));
+    press(&mut store, Transport::Aim(seconds(60)));
     press(&mut store, command("crash n2"));
     press(&mut store, Select::Mode(Mode::Gossip));
     let notice = store.progress().expect("the progress");

@@ -12,7 +12,7 @@ use dynamo_analysis::overview::Mode;
 use dynamo_lab::risks::Risk;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::course::study::Reader;
-use dynamo_session::session::{Action, Clock, Jump, Playback, Select, Session, UserInput};
+use dynamo_session::session::{Action, Clock, Jump, Select, Session, Transport, UserInput};
 use dynamo_session::shown::watch::Watch;
 use dynamo_session::status::{ClusterStatus, Concern};
 use dynamo_sim::{Moment, Time};
@@ -135,7 +135,7 @@ fn the_status_changes_once_for_a_request_and_a_write_in_flight_is_no_damage() {
 
     let mut session = clicked(&["set w=1", PUT]).reduce(command(PUT));
     while session.player.is_playing() {
-        assert_eq!(status(&session.reduce(Playback::Pause)).problems, []);
+        assert_eq!(status(&session.reduce(Transport::Pause)).problems, []);
         session = session.reduce(Clock::Tick(50.0));
     }
 }
@@ -159,7 +159,7 @@ fn an_early_restart_does_not_claim_that_replicas_agree_before_the_handoff() {
 #[test]
 fn a_full_disk_blocks_only_a_change_that_gives_it_keys() {
     let is_blocked = |session: &Session, millis: u64| {
-        let then = session.reduce(Playback::Seek(Moment::at(Time(millis * 1_000))));
+        let then = session.reduce(Transport::Seek(Moment::at(Time(millis * 1_000))));
         status(&then).problems.iter().any(|problem| problem.concern == Concern::Blocked)
     };
     assert!(is_blocked(&clicked(&[PUT, "fill n4", "leave n3"]), 3_000));
@@ -203,7 +203,7 @@ fn recover_all_is_one_change_that_plays_within_the_limit_of_an_action() {
 fn recover_all_at_an_earlier_step_makes_one_branch() {
     let broken = clicked(&[PUT, "wipe n2", "crash n3"]);
     let later = after_all(&broken, &["crash n1", PUT]);
-    let recovered = after(&later.reduce(Playback::Seek(broken.playhead())), RECOVER);
+    let recovered = after(&later.reduce(Transport::Seek(broken.playhead())), RECOVER);
     assert_eq!(summary(&recovered), HEALTHY);
     assert_eq!(recovered.document.tree.branches().len(), 1);
     assert_eq!(recovered.document.tree.trunk(), later.document.tree.trunk());

@@ -19,7 +19,7 @@ use dynamo_session::commands::what_if::choices::Choice;
 use dynamo_session::course::study::{Reader, Study};
 use dynamo_session::selection::why;
 use dynamo_session::session::{
-    Action, Clock, Explain, Navigate, Playback, Replaying, Select, Session,
+    Action, Clock, Explain, Navigate, Replaying, Select, Session, Transport,
 };
 use dynamo_session::shown::ring_data::RingData;
 use dynamo_session::tour::examples;
@@ -43,7 +43,7 @@ fn presented(mut session: Session) -> Vec<String> {
     let last = session.document.run.index().steps.all().last().expect("a step").end;
     while session.playhead() < last {
         // A timer can fire once more after the pause.
-        session = after(&session, Playback::Page(Way::Forward)).reduce(Clock::Still);
+        session = after(&session, Transport::Page(Way::Forward)).reduce(Clock::Still);
         let (steps, now) = (&session.document.run.index().steps, session.playhead());
         assert!(steps.resting(now).is_some(), "{captions:?}");
         assert_eq!(steps.current(now), Some(steps.over(now) - 1));
@@ -65,9 +65,9 @@ fn the_write_that_survives_takes_five_presses() {
         "c2 gets A, “milk”.",
     ];
     assert_eq!(presented(session.clone()), expected);
-    let mut back = session.reduce(Playback::GoTo(5));
+    let mut back = session.reduce(Transport::GoTo(5));
     for expected in expected.iter().rev().skip(1) {
-        back = back.reduce(Playback::Page(Way::Back));
+        back = back.reduce(Transport::Page(Way::Back));
         assert_eq!(caption(&back), *expected);
     }
 }
@@ -75,7 +75,7 @@ fn the_write_that_survives_takes_five_presses() {
 #[test]
 fn a_press_during_a_step_finishes_it_and_begins_the_next() {
     let quick = (0..2)
-        .fold(example("the-write-that-survives"), |it, _| it.reduce(Playback::Page(Way::Forward)));
+        .fold(example("the-write-that-survives"), |it, _| it.reduce(Transport::Page(Way::Forward)));
     assert!(caption(&after(&quick, Clock::Tick(0.0))).contains("stores A as a hint"));
 }
 
@@ -106,7 +106,7 @@ fn a_command_in_a_pause_is_not_part_of_the_step_before_it() {
     let session = lines.iter().fold(Session::default(), |it, line| {
         after(&it, Action::in_turn(line.parse::<dynamo_sim::Command>().unwrap()))
     });
-    let put = session.reduce(Playback::GoTo(0));
+    let put = session.reduce(Transport::GoTo(0));
     assert!(RingData::of(&put, put.playhead()).view.nodes.values().all(|it| it.is_up()));
     assert_eq!(caption(&put), "Put succeeded: write quorum reached.");
 }
@@ -146,9 +146,9 @@ fn opposite_commands_have_different_labels() {
 #[test]
 fn all_keys_follows_the_key_of_a_step_and_waits_for_keys_to_travel() {
     let session = example("a-newcomer-moves-in").reduce(Select::Mode(Mode::Keys));
-    let focus = session.reduce(Playback::GoTo(1)).selection.focus.clone();
+    let focus = session.reduce(Transport::GoTo(1)).selection.focus.clone();
     assert_eq!(focus.expect("a key").as_str(), "milk");
-    assert_eq!(caption(&session.reduce(Playback::GoTo(4))), "X is joining. Keys can now move.");
+    assert_eq!(caption(&session.reduce(Transport::GoTo(4))), "X is joining. Keys can now move.");
 }
 
 #[test]
@@ -174,12 +174,12 @@ fn every_lesson_can_be_paged_through_without_losing_points() {
         let (name, count) = (study.id.clone(), study.lesson.steps.len());
         let mut session = Session::default().reduce(Navigate::Study(Box::new(study.clone()), 0));
         for _ in 0..4 * count {
-            session = session.reduce(Playback::Page(Way::Forward));
+            session = session.reduce(Transport::Page(Way::Forward));
         }
         assert_eq!(session.document.study().unwrap().step, count, "{name}");
         assert!((1..=count).all(|it| !session.results(&study).is_graded(it)), "{name}");
         for _ in 0..count {
-            session = session.reduce(Playback::Page(Way::Back));
+            session = session.reduce(Transport::Page(Way::Back));
         }
         assert_eq!(session.document.study().unwrap().step, 0, "{name}");
     }
@@ -237,7 +237,10 @@ fn a_stale_read_is_explained_by_quorums_that_do_not_overlap() {
     let titles: Vec<_> = steps.iter().map(|it| it.title.as_str()).collect();
     assert_eq!(titles, ["The network splits", "c2 puts B", "c1’s get uses n1 and n2"]);
     assert_eq!(outlined(&steps[2].picture), [[3, 4], [1, 2]]);
-    assert_eq!(Some(session.reduce(Playback::Page(Way::Back)).playhead()), steps[1].picture.moment);
+    assert_eq!(
+        Some(session.reduce(Transport::Page(Way::Back)).playhead()),
+        steps[1].picture.moment
+    );
     let choice = replay.expect("a strict quorum rejects the put");
     assert_eq!(choice.clause, "the quorum had been strict");
     assert!(session.reduce(Replaying::Open(choice.what_if)).replay().is_some());
@@ -299,17 +302,17 @@ fn a_comment_above_a_command_is_its_caption_and_changes_no_trace() {
 #[test]
 fn an_edited_caption_survives_links_files_and_branches_and_can_be_undone() {
     let branch = after(
-        &opened(NARRATED).reduce(Playback::GoTo(0)),
+        &opened(NARRATED).reduce(Transport::GoTo(0)),
         Action::in_turn("c2 get k via n1".parse::<dynamo_sim::Command>().unwrap()),
     );
     let narrate = |session: &Session, step: usize, text: &str| {
         session
             .with_outline(&|it| it.items[step].caption = text.into(), false)
-            .reduce(Playback::GoTo(step))
+            .reduce(Transport::GoTo(step))
     };
     let edited = narrate(&narrate(&branch, 0, " "), 1, "# 1: “größer”\nuntil 1s");
     assert_eq!(caption(&edited), "# 1: “größer” until 1s");
-    assert_eq!(caption(&edited.reduce(Playback::GoTo(0))), "n3 crashes.");
+    assert_eq!(caption(&edited.reduce(Transport::GoTo(0))), "n3 crashes.");
     assert!(edited.text().contains("# at 1s crash n2"));
     let link = Link::read(&edited.link().fragment().unwrap()).unwrap().unwrap();
     let file: Saved = edited.text().parse().unwrap();
@@ -332,7 +335,7 @@ fn a_lesson_shows_the_comments_of_its_script() {
     let session = Session::default()
         .reduce(Navigate::Study(Box::new(Study::custom(&text, text.parse().unwrap())), 0));
     assert_eq!(
-        caption(&after(&session, Playback::Page(Way::Forward))),
+        caption(&after(&session, Transport::Page(Way::Forward))),
         "<b>n3</b> dies, of all nodes."
     );
 }

@@ -5,7 +5,7 @@
 use std::fmt::Write;
 
 use dynamo_session::course::study::Reader;
-use dynamo_session::session::{Action, Playback, Session};
+use dynamo_session::session::{Action, Session, Transport};
 use dynamo_session::tour::chapter::Chapter;
 use dynamo_session::tour::examples::RUNS;
 use dynamo_session::trace::order::Way;
@@ -19,7 +19,7 @@ use crate::integration::driver::{after, asked, until};
 fn stops(address: &str) -> String {
     let mut session = Session::default().reduce(asked(address).expect(address));
     if session.chapter().is_none() {
-        session = session.reduce(Playback::Pause);
+        session = session.reduce(Transport::Pause);
     }
     session = after(&session, Action::DismissNotice(0));
     let mut line = format!("{address} {}", session.playhead());
@@ -29,7 +29,8 @@ fn stops(address: &str) -> String {
         if let Some(solved) = solved.filter(Session::is_step_over) {
             write!(line, " ({})", solved.playhead()).expect("a string");
         }
-        session = until(&session, Action::Playback(Playback::Page(Way::Forward)), Session::is_live);
+        session =
+            until(&session, Action::Transport(Transport::Page(Way::Forward)), Session::is_live);
         write!(line, " {}", session.playhead()).expect("a string");
         assert!(line.len() < 2_000, "no end: {line}");
     }

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use dynamo_core::{ClientId, Duration, Fact, Message, NodeId, RequestId, Timer, wire};
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::commands::proposal;
-use dynamo_session::session::{Action, Clock, Navigate, Playback, Session, Touring};
+use dynamo_session::session::{Action, Clock, Navigate, Session, Touring, Transport};
 use dynamo_session::tour::chapter::Chapter;
 use dynamo_session::tour::suggestion::{Mechanism, TourStep};
 use dynamo_sim::randomness::Seed;
@@ -56,7 +56,7 @@ fn press(session: &Session) -> Session {
 }
 
 fn wait(session: &Session, millis: u64) -> Session {
-    session.reduce(Playback::Seek(Moment::at(session.playhead().time + Duration::millis(millis))))
+    session.reduce(Transport::Seek(Moment::at(session.playhead().time + Duration::millis(millis))))
 }
 
 /// The changes of `basket` between two states.
@@ -164,9 +164,9 @@ fn detour(session: &Session, draw: &mut impl FnMut(u64) -> u64) -> Session {
         7 => command("heal"),
         8 => Action::in_turn(Preset::Conflict),
         9 => Action::Undo,
-        10 => {
-            Action::Playback(Playback::Seek(Moment::at(Time(draw(session.playhead().time.0 + 1)))))
-        }
+        10 => Action::Transport(Transport::Seek(Moment::at(Time(draw(
+            session.playhead().time.0 + 1,
+        ))))),
         11 => command(
             ["set mode=strict", "set w=3", "set r=1", "set exchange-every=1s"][draw(4) as usize],
         ),

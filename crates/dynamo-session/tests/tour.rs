@@ -4,7 +4,7 @@
 use dynamo_analysis::overview::Mode;
 use dynamo_session::address::fragment;
 use dynamo_session::address::options::with_options;
-use dynamo_session::session::{Action, Navigate, Playback, Session, Touring};
+use dynamo_session::session::{Action, Navigate, Session, Touring, Transport};
 use dynamo_session::tour::chapter::Chapter;
 use dynamo_session::tour::examples::{RUNS, SLOPPY_AGAINST_STRICT};
 use dynamo_session::trace::order::Way;
@@ -30,19 +30,19 @@ fn a_clicker_leads_through_every_chapter_and_a_link_continues_at_its_end() {
     for (chapter, lesson) in Chapter::all().zip(first_lessons) {
         let mut presses = 0;
         while session.has_step(Way::Forward) {
-            (session, presses) = (after(&session, Playback::Page(Way::Forward)), presses + 1);
+            (session, presses) = (after(&session, Transport::Page(Way::Forward)), presses + 1);
             assert!(presses < 20 && session.chapter() == Some(chapter));
         }
         assert!(presses >= 3 && chapter.lessons()[0].title == lesson, "{chapter:?}");
         let linked = open(&fragment(&session).expect("a link"));
         assert_eq!((linked.suggestion(), linked.mode()), (session.suggestion(), session.mode()));
-        let next = after(&session, Playback::Page(Way::Forward));
-        let mut back = next.reduce(Playback::Page(Way::Back));
+        let next = after(&session, Transport::Page(Way::Forward));
+        let mut back = next.reduce(Transport::Page(Way::Back));
         for _ in 0..8 {
             back = if back.chapter() == Some(chapter) {
                 back
             } else {
-                back.reduce(Playback::Page(Way::Back))
+                back.reduce(Transport::Page(Way::Back))
             };
         }
         assert_eq!(script(&back), script(&session));

@@ -7,7 +7,7 @@ use dynamo_core::{ClientId, NodeId, RequestId};
 use dynamo_session::document::player::Speed;
 use dynamo_session::host::{self, Reported};
 use dynamo_session::session::{
-    Action, Clock, Jump, Merge, Navigate, Playback, Select, Session, Stored, UserInput,
+    Action, Clock, Jump, Merge, Navigate, Select, Session, Stored, Transport, UserInput,
 };
 use dynamo_session::shown::watch::Watch;
 use dynamo_session::trace::order::Way;
@@ -149,11 +149,11 @@ fn a_race_happens_only_where_it_is_aimed_at() {
     assert!(!races(press(&put, Crash(N3))));
     assert!(races(put.reduce(Action::on_ring(crash))));
     assert!(races(host::act(&put, "crash n3").expect("a command")));
-    assert!(races(press(&put.reduce(Playback::Pause), Crash(N3))));
-    assert!(races(press(&put.reduce(Playback::Speed(Speed::Fixed(1, 100))), Crash(N3))));
-    let free = put.reduce(Playback::Seek(put.playhead())).reduce(Playback::Toggle);
+    assert!(races(press(&put.reduce(Transport::Pause), Crash(N3))));
+    assert!(races(press(&put.reduce(Transport::Speed(Speed::Fixed(1, 100))), Crash(N3))));
+    let free = put.reduce(Transport::Seek(put.playhead())).reduce(Transport::Toggle);
     assert!(races(press(&free, Crash(N3))));
-    let traffic = Session::default().reduce(command("workload length=5s")).reduce(Playback::Pause);
+    let traffic = Session::default().reduce(command("workload length=5s")).reduce(Transport::Pause);
     assert!(press(&traffic, Put(1)).next_turn().is_none());
 }
 
@@ -201,7 +201,7 @@ fn undo_removes_one_click_at_a_time() {
 fn a_reload_a_link_and_pause_lose_no_waiting_click() {
     for clicks in [&[Put(1), Crash(N3)][..], &[Put(1), Crash(N3), Conflict]] {
         let (early, expected, new) = (hasty(clicks, 200), patient(clicks), Session::default());
-        let paused = early.reduce(Playback::Toggle);
+        let paused = early.reduce(Transport::Toggle);
         assert!(!paused.player.is_playing() && !view(&paused).nodes[&N3].is_up());
         for session in [
             new.reduce(Stored::Open { saved: Box::new(early.autosave()), is_own: true }),
@@ -224,9 +224,9 @@ fn a_reload_a_link_and_pause_lose_no_waiting_click() {
 #[test]
 fn play_and_next_end_at_the_result_of_the_playing_action() {
     let end = patient(&[Put(1)]).playhead();
-    assert_eq!(after(&mid_put().reduce(Playback::Pause), Playback::Toggle).playhead(), end);
+    assert_eq!(after(&mid_put().reduce(Transport::Pause), Transport::Toggle).playhead(), end);
     for clicks in [&HANDOFF[..1], &HANDOFF[..2], &HANDOFF] {
-        let next = hasty(clicks, 200).reduce(Playback::Advance(Way::Forward));
+        let next = hasty(clicks, 200).reduce(Transport::Advance(Way::Forward));
         assert_eq!(
             (next.playhead(), next.player.is_playing()),
             (patient(clicks).playhead(), false)
@@ -244,7 +244,7 @@ fn a_merge_that_is_opened_early_begins_at_rest() {
 
 #[test]
 fn early_clicks_at_an_earlier_step_are_inserted_there() {
-    let back = patient(&[Put(1), Get(1)]).reduce(Playback::GoTo(0));
+    let back = patient(&[Put(1), Get(1)]).reduce(Transport::GoTo(0));
     let inserted = press(&press(&back, Get(2)), Crash(N3));
     assert_eq!(labels(&inserted)[..4], ["put", "c2 get", "crash n3", "c1 get"]);
     let slowly = press(&press(&back, Get(2)).reduce(Jump::ToResult), Crash(N3));

@@ -4,7 +4,7 @@ use dynamo_core::{RequestId, Strictness, Versioning};
 use dynamo_session::commands::forms::OperationForm;
 use dynamo_session::commands::what_if::WhatIf;
 use dynamo_session::commands::what_if::choices::{Choice, SettingChoices, menu};
-use dynamo_session::session::{Action, Explain, Merge, Playback, Replaying, Select, Session};
+use dynamo_session::session::{Action, Explain, Merge, Replaying, Select, Session, Transport};
 use dynamo_session::shown::replay::Comparison;
 use dynamo_session::trace::asked;
 use dynamo_session::trace::order::Way;
@@ -22,7 +22,7 @@ const OWN_R: &str = "setup textbook nodes=3\nput account first\npartition n3 fro
 
 fn played(text: &str) -> Session {
     let session = opened(text);
-    session.reduce(Playback::Seek(Moment::end_of(session.document.run.horizon())))
+    session.reduce(Transport::Seek(Moment::end_of(session.document.run.horizon())))
 }
 
 fn id(session: &Session, request: &str) -> RequestId {

@@ -12,9 +12,9 @@ use dynamo_analysis::pick::Pick;
 use dynamo_check::diagnosis::{Cause, Conflict, diagnose};
 use dynamo_explain::walkthrough::{State, Story, Walkthrough};
 use dynamo_session::selection::panel::Panel;
-use dynamo_session::selection::tool::Tool;
 use dynamo_session::selection::why::{self, Answer};
-use dynamo_session::session::{Explain, Playback, Select, Session};
+use dynamo_session::session::{Explain, Select, Session, Transport};
+use dynamo_session::tool::Tool;
 use dynamo_session::trace::findings::{Confirmation, Findings};
 use dynamo_session::trace::order::Way;
 
@@ -103,14 +103,14 @@ fn keys_follow_the_list_and_change_only_the_ring() {
     let (first, mut moments) = (steps(&reading), Vec::new());
     assert!(first.steps.iter().all(|step| step.state == State::Done));
     for _ in &first.steps {
-        reading = reading.reduce(Playback::Page(Way::Forward));
+        reading = reading.reduce(Transport::Page(Way::Forward));
         assert!(Rc::ptr_eq(&first, &steps(&reading)));
         moments.push(reading.playhead());
     }
     assert!(moments[..5].is_sorted() && moments[5] < moments[4], "the hint follows the success");
     assert!(view(&reading).nodes[&dynamo_core::NodeId(3)].replica(&first.started.key).is_some());
     assert_eq!(reading.reduce(Explain::Turn(Way::Forward)).selection, reading.selection);
-    let closed = reading.reduce(Playback::Page(Way::Forward));
+    let closed = reading.reduce(Transport::Page(Way::Forward));
     assert_eq!((closed.selection.panel(), closed.playhead()), (Panel::View, session.playhead()));
 }
 
@@ -184,7 +184,7 @@ fn a_get_that_has_given_up_on_a_replica_says_so() {
     assert_says(&explanation(&crashed, "c1.2"), "it waits for a late reply from n3");
 
     let slow = clicked(&["c1 put basket a via n1", "slow n3 40", "c1 get basket via n1"]);
-    let later = slow.reduce(Playback::Seek(dynamo_sim::Moment::at(dynamo_sim::Time(5_000_000))));
+    let later = slow.reduce(Transport::Seek(dynamo_sim::Moment::at(dynamo_sim::Time(5_000_000))));
     assert_says(&explanation(&later, "c1.2"), "Not needed: enough replicas responded");
 }
 

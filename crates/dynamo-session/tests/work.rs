@@ -32,12 +32,12 @@ use dynamo_session::course::loose_notes::LooseNote;
 use dynamo_session::course::outline::StepRole;
 use dynamo_session::course::study::Reader;
 use dynamo_session::document::activity::Activity;
-use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{
-    Action, Author, Branching, Navigate, Playback, Select, Session, Touring, Unstored,
+    Action, Author, Branching, Navigate, Select, Session, Touring, Transport, Unstored,
 };
 use dynamo_session::storage::library::{DocumentStatus, Scope, Storage};
 use dynamo_session::storage::workspace::Arrival;
+use dynamo_session::tool::Tool;
 use dynamo_session::tour::chapter::Chapter;
 use dynamo_session::tour::examples::SLOPPY_AGAINST_STRICT;
 use dynamo_session::trace::order::Way;
@@ -56,7 +56,7 @@ fn titles(tab: &Tab) -> Vec<String> {
 fn branched() -> Tab {
     let mut tab = Tab::first();
     tab.command(PUT).command("c1 put basket tea").command("c1 get basket");
-    tab.act(Playback::GoTo(0)).command("crash n5");
+    tab.act(Transport::GoTo(0)).command("crash n5");
     tab
 }
 
@@ -70,7 +70,7 @@ fn only_an_edit_makes_a_document() {
         .act(Touring::Next);
     tab.follow("#lesson=the-hint-that-comes-home&step=5").command("crash n3");
     tab.act(Action::Read(Reader::GivesUp)).act(Action::Read(Reader::PlaysFreely(true)));
-    tab.act(Navigate::Reset).follow(EXAMPLE).act(Playback::GoTo(1)).reload(Arrival::Reload);
+    tab.act(Navigate::Reset).follow(EXAMPLE).act(Transport::GoTo(1)).reload(Arrival::Reload);
     assert_eq!(tab.list(), []);
     assert_eq!(titles(tab.command(PUT).command(PUT)), ["The write that survives your copy"]);
     assert_eq!(tab.act(Action::Undo).act(Action::Undo).list(), []);

@@ -21,8 +21,9 @@ const LAYERS: [&[&str]; 6] = [
 ];
 
 /// The modules of the session. Each imports only those before it.
-const SUBJECTS: [&str; 16] = [
+const SUBJECTS: [&str; 17] = [
     "words",
+    "tool",
     "trace",
     "commands",
     "status",

@@ -6,8 +6,8 @@ use dynamo_session::course::progress::{Next, lessons};
 use dynamo_session::course::results::Results;
 use dynamo_session::course::study::{Reader, Study};
 use dynamo_session::course::task::{GradedKind, GradedTask, letters, selected};
-use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Action, Select};
+use dynamo_session::tool::Tool;
 use yew::prelude::*;
 
 use super::hand_in::HAND_IN;

@@ -2,7 +2,7 @@
 //! deck; see `web/assets/slides.js`.
 
 use dynamo_session::course::lecture::Presenter;
-use dynamo_session::session::{Playback, Presenting, Session};
+use dynamo_session::session::{Presenting, Session, Transport};
 use dynamo_session::trace::order::Way;
 use wasm_bindgen::JsCast;
 use web_sys::KeyboardEvent;
@@ -59,7 +59,7 @@ fn step(dispatch: &Dispatch, way: Way) {
     show_slides(dispatch);
     let session = dispatch.session();
     if session.has_step(way) && !skips_exercise(&session, way) {
-        return dispatch.dispatch(Playback::Page(way));
+        return dispatch.dispatch(Transport::Page(way));
     }
     if has_slides(&session) {
         presentation::leave_full_screen();

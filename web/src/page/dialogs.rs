@@ -3,10 +3,10 @@
 
 use std::rc::Rc;
 
-use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Select, Session, Touring};
 use dynamo_session::shown::Shown;
 use dynamo_session::store::WorkChange;
+use dynamo_session::tool::Tool;
 use yew::prelude::*;
 
 use super::gallery::reset_progress_dialog;

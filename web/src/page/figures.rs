@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use dynamo_analysis::pick::Pick;
 use dynamo_scene::layout::Size;
-use dynamo_session::session::{Playback, Session};
+use dynamo_session::session::{Session, Transport};
 use dynamo_session::shown::ring_data::{Magnifier, RingData};
 use dynamo_session::shown::sides;
 use yew::prelude::*;
@@ -69,9 +69,9 @@ pub(crate) fn Figure(FigureProps { session, caption }: &FigureProps) -> Html {
 /// A figure for each step of the open run.
 pub(crate) fn of_run(session: &Session) -> Html {
     let end = dynamo_sim::Moment::at(session.document.run.horizon());
-    let session = session.reduce(Playback::Seek(end));
+    let session = session.reduce(Transport::Seek(end));
     let count = session.document.run.index().steps.all().len();
-    let figure = |at| html! { <Figure session={Rc::new(session.reduce(Playback::GoTo(at)))} /> };
+    let figure = |at| html! { <Figure session={Rc::new(session.reduce(Transport::GoTo(at)))} /> };
     html! {
         <article>
             <h1>{ session.document.title().unwrap_or_else(|| "Dynamo Playground".into()) }</h1>

@@ -1,8 +1,8 @@
 //! The header: the logo, undo and redo, and the navigation.
 
-use dynamo_session::selection::tool::Tool;
 use dynamo_session::selection::topic::Topic;
 use dynamo_session::session::{Action, Navigate, Select, Touring};
+use dynamo_session::tool::Tool;
 use yew::prelude::*;
 
 use crate::kit::icons::Icon;

@@ -2,8 +2,8 @@
 
 use dynamo_scene::badges::{BADGES, Badge, badge_of};
 use dynamo_scene::stage::{SYMBOL, symbol};
-use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::Select;
+use dynamo_session::tool::Tool;
 use yew::prelude::*;
 
 use crate::kit::dialog::Dialog;

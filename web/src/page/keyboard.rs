@@ -3,7 +3,7 @@
 
 use std::iter::successors;
 
-use dynamo_session::session::{Action, Branching, Explain, Layer, Playback, Select, Session};
+use dynamo_session::session::{Action, Branching, Explain, Layer, Select, Session, Transport};
 use dynamo_session::trace::order::Way;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent};
@@ -57,7 +57,7 @@ fn page(event: &KeyboardEvent, way: Way) -> Asked {
             let distance = element.client_height() * if way == Way::Forward { 2 } else { -2 } / 3;
             Asked::Scroll(element, distance)
         }
-        None => Asked::Act(Action::Playback(Playback::Page(way))),
+        None => Asked::Act(Action::Transport(Transport::Page(way))),
     }
 }
 
@@ -83,7 +83,7 @@ fn asked(event: &KeyboardEvent, session: &Session) -> Option<Asked> {
     let is_reading = (is_explaining || is_within(event, ".explanation"))
         && !is_within(event, ".explanation [open]");
     let page_of_explanation = |way| match is_explaining {
-        true => Playback::Page(way).into(),
+        true => Transport::Page(way).into(),
         false => Explain::Turn(way).into(),
     };
     match key.as_str() {
@@ -98,10 +98,10 @@ fn asked(event: &KeyboardEvent, session: &Session) -> Option<Asked> {
             return act(Action::Select(Select::Close));
         }
         " " | "ArrowRight" | "ArrowDown" | "PageDown" if presents => {
-            return act(Action::Playback(Playback::Page(Way::Forward)));
+            return act(Action::Transport(Transport::Page(Way::Forward)));
         }
         "ArrowLeft" | "ArrowUp" | "PageUp" if presents => {
-            return act(Action::Playback(Playback::Page(Way::Back)));
+            return act(Action::Transport(Transport::Page(Way::Back)));
         }
         "PageDown" if turns && is_reading => return act(page_of_explanation(Way::Forward)),
         "PageUp" if turns && is_reading => return act(page_of_explanation(Way::Back)),
@@ -128,17 +128,17 @@ fn asked(event: &KeyboardEvent, session: &Session) -> Option<Asked> {
         };
     }
     match (key.as_str(), event.shift_key()) {
-        (" ", false) if !is_within(event, KEEPS_SPACE) => act(Action::Playback(Playback::Toggle)),
+        (" ", false) if !is_within(event, KEEPS_SPACE) => act(Action::Transport(Transport::Toggle)),
         ("ArrowRight" | "ArrowDown", false) if is_reading => {
             act(Explain::Turn(Way::Forward).into())
         }
         ("ArrowLeft" | "ArrowUp", false) if is_reading => act(Explain::Turn(Way::Back).into()),
-        ("ArrowRight", false) => act(Action::Playback(Playback::Step(Way::Forward))),
-        ("ArrowLeft", false) => act(Action::Playback(Playback::Step(Way::Back))),
-        ("ArrowRight", true) => act(Action::Playback(Playback::Advance(Way::Forward))),
-        ("ArrowLeft", true) => act(Action::Playback(Playback::Advance(Way::Back))),
+        ("ArrowRight", false) => act(Action::Transport(Transport::Step(Way::Forward))),
+        ("ArrowLeft", false) => act(Action::Transport(Transport::Step(Way::Back))),
+        ("ArrowRight", true) => act(Action::Transport(Transport::Advance(Way::Forward))),
+        ("ArrowLeft", true) => act(Action::Transport(Transport::Advance(Way::Back))),
         ("p", _) if find(".timebar").is_some() => Some(Asked::Present(!presentation::is_on())),
-        ("Home", false) => act(Action::Playback(Playback::Rewind)),
+        ("Home", false) => act(Action::Transport(Transport::Rewind)),
         ("[", _) => act(Action::Branching(Branching::SwitchBy(-1))),
         ("]", _) => act(Action::Branching(Branching::SwitchBy(1))),
         ("Escape", _) => act(Action::Select(Select::Close)),
@@ -175,7 +175,7 @@ pub(crate) fn use_keys(dispatch: &Dispatch, form: Form) {
                 if !Surface::of(&dispatch.session()).other_runs => {}
             // A frame has no room for the help.
             Some(Asked::Help) if form == Form::Embed => {}
-            Some(Asked::Act(Action::Playback(Playback::Page(way))))
+            Some(Asked::Act(Action::Transport(Transport::Page(way))))
                 if clicker::skips_exercise(&dispatch.session(), way) =>
             {
                 event.prevent_default();

@@ -1,9 +1,9 @@
 //! The last notice. Notices about failures stay until they are dismissed, others disappear.
 
 use dynamo_session::course::results::Results;
-use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Action, Notice, Select, Session, Unstored};
 use dynamo_session::storage::homework::Keeping;
+use dynamo_session::tool::Tool;
 use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 

@@ -4,9 +4,9 @@
 use dynamo_analysis::overview::Tab;
 use dynamo_analysis::pick::Pick;
 use dynamo_session::selection::panel::Panel;
-use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::Session;
 use dynamo_session::shown::Shown;
+use dynamo_session::tool::Tool;
 
 use crate::state::surface::Surface;
 

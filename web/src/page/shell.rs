@@ -3,7 +3,7 @@
 //! The parts keep their order in the document wherever they are shown, and with it their state and
 //! the focus order.
 
-use dynamo_session::selection::tool::Tool;
+use dynamo_session::tool::Tool;
 use yew::prelude::*;
 
 use super::regions::{Desk, Part, Regions};

@@ -1,8 +1,8 @@
 //! The list of tools. It repeats nothing that the header shows.
 
 use dynamo_analysis::overview::{Mode, Tab};
-use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Select, Touring};
+use dynamo_session::tool::Tool;
 use strum::VariantArray;
 use yew::prelude::*;
 

@@ -3,9 +3,9 @@
 //! A new tool needs a file in `panels/`, lines here and in `tool_list.rs`, and a variant in
 //! `dynamo-session/src/selection/tool.rs`.
 
-use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Select, Session};
 use dynamo_session::shown::Shown;
+use dynamo_session::tool::Tool;
 use dynamo_sim::Moment;
 use yew::prelude::*;
 

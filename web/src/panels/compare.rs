@@ -4,7 +4,7 @@ use dynamo_analysis::compare::Aspect;
 use dynamo_explain::differences;
 use dynamo_explain::phrases::tally::counter;
 use dynamo_explain::phrases::text::instant;
-use dynamo_session::session::Playback;
+use dynamo_session::session::Transport;
 use dynamo_session::shown::pair::{Count, SecondRun};
 use dynamo_session::shown::{Shown, sides};
 use yew::prelude::*;
@@ -92,7 +92,7 @@ fn count_row(count: &Count, other_is_first: bool, dispatch: &Dispatch) -> Html {
             let dispatch = dispatch.clone();
             let label = said::since(&difference, &instant(moment.time));
             let onclick =
-                Callback::from(move |_: MouseEvent| dispatch.dispatch(Playback::Seek(moment)));
+                Callback::from(move |_: MouseEvent| dispatch.dispatch(Transport::Seek(moment)));
             html! { <button type="button" class="link" aria-label={label.clone()} title={label} {onclick}>{ difference }</button> }
         }
     };

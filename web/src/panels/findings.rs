@@ -2,7 +2,7 @@
 
 use dynamo_analysis::causality::Question;
 use dynamo_explain::phrases::text::instant;
-use dynamo_session::session::Playback;
+use dynamo_session::session::Transport;
 use dynamo_session::shown::Shown;
 use dynamo_session::trace::findings::{ChecksVerdict, Confirmation, FindingRow, Findings};
 use dynamo_session::trace::problems;
@@ -122,7 +122,7 @@ fn finding(shown: &Shown, dispatch: &Dispatch, row: &FindingRow) -> Html {
 fn guilty(shown: &Shown, dispatch: &Dispatch, id: EventId) -> Html {
     let at = shown.run.get().trace().get(id).map(|record| record.moment.time).unwrap_or_default();
     let show = dispatch.clone();
-    let onclick = Callback::from(move |_| show.dispatch(Playback::Show(id, None)));
+    let onclick = Callback::from(move |_| show.dispatch(Transport::Show(id, None)));
     html! {
         <span key={id.0}>
             { tag::button("link", time(at), onclick) }{ " " }

@@ -8,7 +8,7 @@ use dynamo_analysis::pick::Pick;
 use dynamo_core::Key;
 use dynamo_explain::phrases::flags::anomaly_title;
 use dynamo_scene::palette::severity_class;
-use dynamo_session::session::Playback;
+use dynamo_session::session::Transport;
 use dynamo_session::shown::Shown;
 use dynamo_session::shown::log::{LogEntry, anomaly};
 use dynamo_session::trace::index::{LogRow, RowStyle};
@@ -197,7 +197,7 @@ fn row_html(shown: &Shown, dispatch: &Dispatch, row: LogRow) -> Html {
     let ask = is_outcome.then(|| why(dispatch, Question::Event(id), about));
     let is_picked = (pick.is_some() && pick == shown.pick).then_some("is-picked");
     let dispatch = dispatch.clone();
-    let onclick = Callback::from(move |_| dispatch.dispatch(Playback::Show(id, pick.clone())));
+    let onclick = Callback::from(move |_| dispatch.dispatch(Transport::Show(id, pick.clone())));
     html! {
         <li key={words.id.0}>
             <button type="button" class={classes!("log-row", style, is_picked)} {onclick}>

@@ -8,11 +8,11 @@ use std::rc::Rc;
 
 use dynamo_lab::risks::{Answers, Demonstration, Risk, demonstrate};
 use dynamo_session::commands::plan::Plan;
-use dynamo_session::selection::tool::Tool;
 use dynamo_session::selection::topic::Topic;
 use dynamo_session::session::{Action, Jump, Select, UserInput};
 use dynamo_session::shown::Shown;
 use dynamo_session::store::Message;
+use dynamo_session::tool::Tool;
 use dynamo_session::tour::insight::unbroken;
 use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::view::RequestView;

@@ -18,9 +18,9 @@ use std::rc::Rc;
 use dynamo_analysis::overview::Tab;
 use dynamo_session::course::hand_in;
 use dynamo_session::course::predicted::Predicted;
-use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::Session;
 use dynamo_session::store::Remark;
+use dynamo_session::tool::Tool;
 use yew::prelude::*;
 
 use crate::adapters::pictures::{Diagrams, Figure};

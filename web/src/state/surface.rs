@@ -16,8 +16,8 @@
 //! | embed with a list of `controls` | the listed ones, and a figure's | yes | no | no | no |
 //! | embed, `time` or `none` | a figure's | with `time` | no | no | no |
 
-use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::Session;
+use dynamo_session::tool::Tool;
 use yew::prelude::*;
 
 use crate::platform::controls::{Control, ControlSet, Controls};

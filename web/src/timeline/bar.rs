@@ -3,8 +3,8 @@
 use std::rc::Rc;
 
 use dynamo_analysis::overview::Mode;
-use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::Session;
+use dynamo_session::tool::Tool;
 use dynamo_sim::Time;
 use yew::prelude::*;
 
@@ -15,7 +15,7 @@ use super::list;
 use super::scale::{self, Scale};
 use super::slider::{Grip, Slider, THUMB};
 use super::speed::SpeedChoice;
-use super::transport::Transport;
+use super::transport::TransportButtons;
 use crate::kit::hooks::use_size;
 use crate::kit::text::length;
 use crate::state::store::{Dispatch, use_dispatch};
@@ -51,7 +51,7 @@ pub(crate) fn TimeBar(TimeBarProps { session, surface, chart_end }: &TimeBarProp
     html! {
         <>
             <section class={classes!("timebar", class)} aria-label="Time">
-                <Transport playing={session.player.is_playing()} {is_first} is_main={is_play_main(session, *surface)} can_present={surface.present} />
+                <TransportButtons playing={session.player.is_playing()} {is_first} is_main={is_play_main(session, *surface)} can_present={surface.present} />
                 if surface.speed { <SpeedChoice speed={session.speed()} /> }
                 { scrubber }
                 if surface.pencil && can_edit_steps { { list::opener(&dispatch, is_editing) } }

@@ -18,8 +18,8 @@ use std::rc::Rc;
 use dynamo_core::Key;
 use dynamo_explain::steps::lines;
 use dynamo_session::course::outline::{self, Outline, StepRole};
-use dynamo_session::selection::tool::Tool;
-use dynamo_session::session::{Action, Author, Navigate, Playback, Select, Session};
+use dynamo_session::session::{Action, Author, Navigate, Select, Session, Transport};
+use dynamo_session::tool::Tool;
 use dynamo_session::trace::order::{Way, neighbour};
 use dynamo_session::trace::problems::refusals;
 use dynamo_session::trace::shared::SharedRun;
@@ -142,7 +142,7 @@ pub(crate) fn StepList(props: &StepListProps) -> Html {
             move |_| {
                 on_open_question.emit(None);
                 last_pressed.set(index);
-                dispatch.dispatch(Playback::GoTo(index));
+                dispatch.dispatch(Transport::GoTo(index));
             }
         };
         // Without a key, Yew would mount the open step again whenever the number of steps changes.
@@ -229,7 +229,7 @@ fn pause_for_typing(dispatch: &Dispatch) -> Callback<FocusEvent> {
     let dispatch = dispatch.clone();
     Callback::from(move |event: FocusEvent| {
         if is_within(&event, "input, select, textarea") && dispatch.session().player.is_playing() {
-            dispatch.dispatch(Playback::Pause);
+            dispatch.dispatch(Transport::Pause);
         }
     })
 }
@@ -267,7 +267,7 @@ fn try_button(fields: &Fields) -> Html {
         Ok(study) => fields.apply(Navigate::Trial(Box::new(study))),
         Err((step, why)) => {
             if let Some(step) = step {
-                fields.apply(Playback::GoTo(step));
+                fields.apply(Transport::GoTo(step));
             }
             fields.apply(Action::Fail(why));
         }

@@ -3,7 +3,7 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use dynamo_session::session::Playback;
+use dynamo_session::session::Transport;
 use dynamo_sim::{Moment, Time};
 use yew::functional::UseForceUpdateHandle;
 use yew::prelude::*;
@@ -61,7 +61,7 @@ impl Slider {
             return self.redraw.force_update();
         }
         let value = js_sys::parse_float(&typed(&event)).max(0.0);
-        self.dispatch.dispatch(Playback::Aim(match *self.axis {
+        self.dispatch.dispatch(Transport::Aim(match *self.axis {
             Axis::Linear(..) => Moment::at(Time(value as u64)),
             Axis::Steps(..) => self.moment_at(value),
         }));
@@ -72,11 +72,11 @@ impl Slider {
         if let Some(press) = self.press().filter(|press| !press.is_drag) {
             let x = f64::from(event.offset_x()) - THUMB / 2.0;
             match self.axis.step_at(x) {
-                Some(step) => self.dispatch.dispatch(Playback::GoTo(step)),
+                Some(step) => self.dispatch.dispatch(Transport::GoTo(step)),
                 // The value of a finger was not taken when it landed.
                 None if press.may_scroll => {
                     let moment = self.moment_at(x.clamp(0.0, self.axis.width()));
-                    self.dispatch.dispatch(Playback::Aim(moment));
+                    self.dispatch.dispatch(Transport::Aim(moment));
                 }
                 // That of a mouse was.
                 None => {}

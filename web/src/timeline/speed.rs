@@ -1,7 +1,7 @@
 //! The choice of the playback speed.
 
 use dynamo_session::document::player::Speed;
-use dynamo_session::session::Playback;
+use dynamo_session::session::Transport;
 use yew::prelude::*;
 
 use crate::kit::fields::use_select;
@@ -20,7 +20,7 @@ pub(crate) fn SpeedChoice(&SpeedProps { speed }: &SpeedProps) -> Html {
     let dispatch = use_dispatch();
     let choose = Callback::from(move |name: String| {
         let speed = Speed::ALL.into_iter().find(|speed| speed.name() == name);
-        dispatch.dispatch(Playback::Speed(speed.unwrap_or_default()));
+        dispatch.dispatch(Transport::Speed(speed.unwrap_or_default()));
     });
     let (node, onchange) = use_select(speed.name(), choose);
     html! {

@@ -1,6 +1,6 @@
 //! Below the log: the exact time, single steps, and running on until an event happens.
 
-use dynamo_session::session::{Action, Playback};
+use dynamo_session::session::{Action, Transport};
 use dynamo_session::shown::Shown;
 use dynamo_session::trace::order::Way;
 use dynamo_sim::time::millis;
@@ -22,9 +22,9 @@ pub(crate) fn time_tools(shown: &Shown, dispatch: &Dispatch) -> Html {
     let controls = html! {
         <>
             <div class="actions">
-                { button("Go to start", "Home", Action::Playback(Playback::Rewind)) }
-                { button("Previous event", "←", Action::Playback(Playback::Step(Way::Back))) }
-                { button("Next event", "→", Action::Playback(Playback::Step(Way::Forward))) }
+                { button("Go to start", "Home", Action::Transport(Transport::Rewind)) }
+                { button("Previous event", "←", Action::Transport(Transport::Step(Way::Back))) }
+                { button("Next event", "→", Action::Transport(Transport::Step(Way::Forward))) }
                 <p class="exact">{ format!("{} ms after the start", millis(session.playhead().time)) }</p>
             </div>
             <RunUntil nodes={shown.nodes()} {search} />

@@ -1,6 +1,6 @@
 //! The buttons that play, pause, step and present.
 
-use dynamo_session::session::{Playback, Presenting};
+use dynamo_session::session::{Presenting, Transport};
 use dynamo_session::trace::order::Way;
 use yew::prelude::*;
 
@@ -10,9 +10,9 @@ use crate::kit::tag;
 use crate::platform::presentation;
 use crate::state::store::{Dispatch, use_dispatch};
 
-/// The props of [`Transport`].
+/// The props of [`TransportButtons`].
 #[derive(Clone, PartialEq, Properties)]
-pub(crate) struct TransportProps {
+pub(crate) struct TransportButtonsProps {
     /// Whether time passes.
     pub playing: bool,
     /// Whether this is the first screen, which has no earlier step.
@@ -25,13 +25,13 @@ pub(crate) struct TransportProps {
 
 /// Buttons for play and pause, and for one step back or forward.
 #[component]
-pub(crate) fn Transport(props: &TransportProps) -> Html {
+pub(crate) fn TransportButtons(props: &TransportButtonsProps) -> Html {
     let dispatch = use_dispatch();
     let (icon, name) = play_or_pause(props.playing);
     let step = |way: Way, name: &'static str, icon: &'static str| {
         let dispatch = dispatch.clone();
         let onclick = move |_| {
-            let action = if presentation::is_on() { Playback::Page } else { Playback::Advance };
+            let action = if presentation::is_on() { Transport::Page } else { Transport::Advance };
             dispatch.dispatch(action(way));
         };
         for_command(html! {
@@ -47,7 +47,7 @@ pub(crate) fn Transport(props: &TransportProps) -> Html {
         <div class={classes!("transport", props.is_first.then_some("is-first"))} role="group" aria-label="Playback controls">
             { for_command(html! {
                 <button type="button" class={classes!("button", props.is_main.then_some("is-main"), "is-play")} title="Space"
-                    onclick={dispatch.callback::<MouseEvent>(Playback::Toggle)}>
+                    onclick={dispatch.callback::<MouseEvent>(Transport::Toggle)}>
                     { icon }<span>{ name }</span>
                 </button>
             }) }

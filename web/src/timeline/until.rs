@@ -2,7 +2,7 @@
 
 use dynamo_core::NodeId;
 use dynamo_explain::phrases::until::{Group, until};
-use dynamo_session::session::Playback;
+use dynamo_session::session::Transport;
 use dynamo_session::trace::search::Search;
 use dynamo_sim::Time;
 use dynamo_sim::trace::Condition;
@@ -36,7 +36,7 @@ pub(crate) fn RunUntil(props: &RunUntilProps) -> Html {
     let run = {
         let dispatch = dispatch.clone();
         let condition = Condition { name: *name, node: *node };
-        on_submit(move || dispatch.dispatch(Playback::RunUntil(condition)))
+        on_submit(move || dispatch.dispatch(Transport::RunUntil(condition)))
     };
     let choose = {
         let name = name.clone();
@@ -54,7 +54,7 @@ pub(crate) fn RunUntil(props: &RunUntilProps) -> Html {
     };
     let stop = {
         let dispatch = dispatch.clone();
-        Callback::from(move |_: MouseEvent| dispatch.dispatch(Playback::Pause))
+        Callback::from(move |_: MouseEvent| dispatch.dispatch(Transport::Pause))
     };
     html! {
         <form id="until" class="until" onsubmit={run} aria-label="Run until">

@@ -15,7 +15,7 @@ use crate::commands::what_if::text::WORDS;
 use crate::document::route::{Route, part, unknown};
 use crate::selection::topic::Topic;
 use crate::selection::why::Side;
-use crate::session::{Action, Branching, Layer, Layers, Playback, Select, Session, Touring};
+use crate::session::{Action, Branching, Layer, Layers, Select, Session, Touring, Transport};
 use crate::tour::chapter::Chapter;
 use crate::trace::stops::script;
 use crate::words::text;
@@ -50,7 +50,7 @@ pub fn mode(name: &str) -> Action {
 /// The action for `t=end`. A lesson has none, because its end answers its questions.
 pub fn end(session: &Session) -> Option<Action> {
     let is_run = session.document.study().is_none();
-    is_run.then(|| Playback::Aim(script::end(&session.document.run)).into())
+    is_run.then(|| Transport::Aim(script::end(&session.document.run)).into())
 }
 
 fn comparison(name: &str) -> Action {

@@ -46,7 +46,7 @@ pub struct Player {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Position {
     playhead: Moment,
-    transport: Transport,
+    state: PlayState,
     /// The user's last request, and the end of its effects.
     request: Option<(RequestId, Moment)>,
 }
@@ -60,8 +60,8 @@ impl From<Moment> for Position {
 impl Position {
     /// Removes the stages that have not begun.
     pub(crate) fn take_stages(&mut self) -> Stages {
-        match &mut self.transport {
-            Transport::Playing(Some(course)) | Transport::Paused(Some(course)) => {
+        match &mut self.state {
+            PlayState::Playing(Some(course)) | PlayState::Paused(Some(course)) => {
                 take(&mut course.queue)
             }
             _ => Stages::new(),
@@ -78,7 +78,7 @@ pub(crate) struct Preferences {
 }
 
 #[derive(Clone, Debug, PartialEq)]
-enum Transport {
+enum PlayState {
     /// Time stands still, perhaps on the way to a stop.
     Paused(Option<Course>),
     /// It runs to a stop, or else to the end of the script or of its traffic.
@@ -87,9 +87,9 @@ enum Transport {
     Searching(Search),
 }
 
-impl Default for Transport {
+impl Default for PlayState {
     fn default() -> Self {
-        Transport::Paused(None)
+        PlayState::Paused(None)
     }
 }
 
@@ -118,12 +118,12 @@ impl Player {
 
     /// Whether playback runs.
     pub fn is_playing(&self) -> bool {
-        self.is_lagging() || matches!(self.position.transport, Transport::Playing(_))
+        self.is_lagging() || matches!(self.position.state, PlayState::Playing(_))
     }
 
     /// Whether it runs without a stop.
     pub(crate) fn is_free(&self) -> bool {
-        self.position.transport == Transport::Playing(None)
+        self.position.state == PlayState::Playing(None)
     }
 
     /// The stop that playback runs to, or has been paused before.
@@ -138,7 +138,7 @@ impl Player {
 
     /// The running search for an event to stop at.
     pub fn search(&self) -> Option<Search> {
-        if let Transport::Searching(search) = self.position.transport { Some(search) } else { None }
+        if let PlayState::Searching(search) = self.position.state { Some(search) } else { None }
     }
 
     /// The rate at which time passes now.
@@ -163,23 +163,23 @@ impl Player {
     }
 
     fn course(&self) -> Option<&Course> {
-        match &self.position.transport {
-            Transport::Playing(Some(course)) | Transport::Paused(Some(course)) => Some(course),
+        match &self.position.state {
+            PlayState::Playing(Some(course)) | PlayState::Paused(Some(course)) => Some(course),
             _ => None,
         }
     }
 
     fn set_course(&mut self, course: Option<Course>, is_playing: bool) {
-        self.position.transport =
-            if is_playing { Transport::Playing(course) } else { Transport::Paused(course) };
+        self.position.state =
+            if is_playing { PlayState::Playing(course) } else { PlayState::Paused(course) };
     }
 
     /// Plays or pauses, and keeps the stop.
     pub(crate) fn set_playing(&mut self, is_playing: bool) {
         self.catch_up();
-        let course = match take(&mut self.position.transport) {
-            Transport::Playing(course) | Transport::Paused(course) => course,
-            Transport::Searching(_) => None,
+        let course = match take(&mut self.position.state) {
+            PlayState::Playing(course) | PlayState::Paused(course) => course,
+            PlayState::Searching(_) => None,
         };
         self.set_course(course, is_playing);
     }
@@ -228,8 +228,8 @@ impl Player {
     /// Begins or continues a search, or ends it.
     pub(crate) fn set_search(&mut self, search: Option<Search>) {
         match search {
-            Some(search) => self.position.transport = Transport::Searching(search),
-            None if self.search().is_some() => self.position.transport = Transport::default(),
+            Some(search) => self.position.state = PlayState::Searching(search),
+            None if self.search().is_some() => self.position.state = PlayState::default(),
             None => {}
         }
     }

@@ -6,7 +6,7 @@ use dynamo_lab::tune::Inputs;
 use dynamo_sim::history::link::{BadLink, Link, MAX_CHARACTERS, pack, unpack};
 
 use crate::document::activity::Activity;
-use crate::selection::tool::Tool;
+use crate::tool::Tool;
 use crate::tour::chapter::Chapter;
 use crate::tour::examples::{Example, RUNS};
 use crate::words::{link_not_opened, slug, text};

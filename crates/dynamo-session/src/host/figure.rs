@@ -5,7 +5,7 @@ use dynamo_sim::script::MAX_TEXT_BYTES;
 use dynamo_sim::{Moment, Script};
 
 use crate::document::route::part;
-use crate::session::{Hosting, Jump, Playback, Session};
+use crate::session::{Hosting, Jump, Session, Transport};
 use crate::shown::cover;
 use crate::trace::stops::script;
 
@@ -45,14 +45,14 @@ pub fn play(session: &Session) -> Session {
         return session.clone();
     }
     if !is_figure(session) || session.player.stop().is_some() || session.is_loading() {
-        return session.reduce(Playback::Toggle);
+        return session.reduce(Transport::Toggle);
     }
     let run = &session.document.run;
     let end = script::end(run);
     if session.playhead() < end || script::is_endless(run) {
         session.reduce(Jump::PlayTo(end))
     } else {
-        session.reduce(Playback::Seek(start(session))).reduce(Jump::PlayTo(end))
+        session.reduce(Transport::Seek(start(session))).reduce(Jump::PlayTo(end))
     }
 }
 

@@ -4,8 +4,8 @@
 use dynamo_analysis::overview::Tab;
 use dynamo_analysis::pick::Pick;
 
-use super::tool::Tool;
 use super::{Mode, Selection};
+use crate::tool::Tool;
 
 /// What the side column shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

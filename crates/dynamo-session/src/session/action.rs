@@ -5,8 +5,8 @@ use std::rc::Rc;
 use dynamo_sim::{Command, Moment};
 
 use super::{
-    Author, Branching, Clock, Explain, Hosting, Jump, Layers, Merge, Navigate, Playback,
-    Presenting, Replaying, Select, Session, Stored, Touring, Unstored, UserInput,
+    Author, Branching, Clock, Explain, Hosting, Jump, Layers, Merge, Navigate, Presenting,
+    Replaying, Select, Session, Stored, Touring, Transport, Unstored, UserInput,
 };
 use crate::course::results::Results;
 use crate::course::study::Reader;
@@ -22,7 +22,7 @@ pub enum Action {
     /// Gives them where the playing action comes to rest, as a button does.
     InTurn(UserInput),
     Navigate(Navigate),
-    Playback(Playback),
+    Transport(Transport),
     Clock(Clock),
     Select(Select),
     Explain(Explain),
@@ -66,7 +66,7 @@ macro_rules! from_subjects {
     )*};
 }
 from_subjects!(
-    Navigate, Playback, Clock, Select, Explain, Branching, Replaying, Touring, Presenting, Author,
+    Navigate, Transport, Clock, Select, Explain, Branching, Replaying, Touring, Presenting, Author,
     Jump, Hosting, Stored
 );
 
@@ -77,7 +77,7 @@ pub(super) enum Interrupts {
     /// The search for an event to stop at.
     Search,
     /// What accompanies the playing action, because the playhead may move.
-    Playback,
+    Transport,
 }
 
 impl Action {
@@ -144,9 +144,9 @@ impl Action {
                 Interrupts::Search
             }
             // These interrupt playback themselves, once they have seen whether the picture moves.
-            Now(_) | InTurn(_) | Playback(_) | Touring(_) => Interrupts::Search,
+            Now(_) | InTurn(_) | Transport(_) | Touring(_) => Interrupts::Search,
             Navigate(_) | Explain(_) | Branching(_) | Merge(_) | Read(_) | Presenting(_) | Undo
-            | Replaying(_) | Reopen(..) | Redo | AvoidRace | Jump(_) => Interrupts::Playback,
+            | Replaying(_) | Reopen(..) | Redo | AvoidRace | Jump(_) => Interrupts::Transport,
         }
     }
 }
@@ -157,7 +157,7 @@ impl Session {
             Action::Now(input) => self.give_now(input)?,
             Action::InTurn(input) => self.give_in_turn(input)?,
             Action::Navigate(action) => self.navigate(action)?,
-            Action::Playback(action) => self.control_playback(action),
+            Action::Transport(action) => self.control_playback(action),
             Action::Clock(action) => self.follow_clock(action),
             Action::Select(action) => self.select(action),
             Action::Explain(action) => self.explain(action),

@@ -1,7 +1,7 @@
 //! "Add steps": while it lasts, commands change the shown run itself instead of making a branch.
 
 use super::Session;
-use crate::selection::tool::Tool;
+use crate::tool::Tool;
 use crate::trace::order::Way;
 
 impl Session {

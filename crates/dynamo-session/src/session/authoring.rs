@@ -3,7 +3,7 @@
 use dynamo_sim::Command;
 use dynamo_sim::history::Saved;
 
-use super::{Action, Interrupts, Navigate, Playback, Select, Session, Stored};
+use super::{Action, Interrupts, Navigate, Select, Session, Stored, Transport};
 use crate::course::loose_notes::LooseNote;
 use crate::course::outdated;
 use crate::course::outline::Outline;
@@ -13,7 +13,7 @@ use crate::document::Identity;
 use crate::document::activity::Activity;
 use crate::document::file::extensible;
 use crate::document::unapplied::StepEdit;
-use crate::selection::tool::Tool;
+use crate::tool::Tool;
 use crate::trace::order::Way;
 use crate::trace::refusal::Refusal;
 use crate::words;
@@ -71,7 +71,7 @@ impl Author {
             | Author::Title { .. }
             | Author::DeleteNote(_)
             | Author::ConfirmAnswer(_)
-            | Author::List(_) => Interrupts::Playback,
+            | Author::List(_) => Interrupts::Transport,
         }
     }
 }
@@ -223,7 +223,7 @@ impl Session {
         if !is_edit && !next.outline().graded.is_empty() && next.markdown() != text {
             return None;
         }
-        Some(next.reduce(Playback::GoTo(self.current_step().filter(|_| is_edit).unwrap_or(0))))
+        Some(next.reduce(Transport::GoTo(self.current_step().filter(|_| is_edit).unwrap_or(0))))
     }
 
     /// The state after the user has applied a lesson's Markdown. One that came from the list of steps

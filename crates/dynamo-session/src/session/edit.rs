@@ -9,7 +9,7 @@ use crate::document::Edit;
 use crate::document::rearrange::Rearranged;
 use crate::document::unapplied::StepEdit;
 use crate::selection::arrangement::Arrangement;
-use crate::selection::tool::Tool;
+use crate::tool::Tool;
 use crate::trace::order::{self, Way};
 use crate::trace::refusal::Refusal;
 use crate::trace::stops;
@@ -42,7 +42,7 @@ impl Session {
 
     pub(super) fn type_in_step(&mut self, index: usize, edit: Option<StepEdit>) {
         if self.document.step_edit(index) != edit.as_ref() {
-            self.interrupt(Interrupts::Playback);
+            self.interrupt(Interrupts::Transport);
             self.leave_text();
             self.document_mut().set_step_edit(index, edit);
         }
@@ -60,7 +60,7 @@ impl Session {
     }
 
     fn begin_rearranging(&mut self) {
-        self.interrupt(Interrupts::Playback);
+        self.interrupt(Interrupts::Transport);
         self.checkpoint();
         self.leave_text();
     }

@@ -20,7 +20,7 @@ pub enum Hosting {
 impl Hosting {
     pub(super) fn interrupts(&self) -> Interrupts {
         match self {
-            Hosting::Input(_) => Interrupts::Playback,
+            Hosting::Input(_) => Interrupts::Transport,
             Hosting::Poster(_) | Hosting::HideBranches => Interrupts::Nothing,
         }
     }

@@ -14,7 +14,7 @@ use explanation::Explanation;
 use super::{Action, Merge, Replaying, Select, Session};
 use crate::commands::what_if::WhatIf;
 use crate::selection::panel::Panel;
-use crate::selection::tool::Tool;
+use crate::tool::Tool;
 use crate::words::ignored_parts;
 
 /// A kind of layer, the lowest first. At most one of each is open.

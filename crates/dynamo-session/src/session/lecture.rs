@@ -10,14 +10,14 @@ use dynamo_sim::Moment;
 use dynamo_sim::history::Place;
 
 use super::presentation::Lecture;
-use super::{Action, Playback, Select, Session};
+use super::{Action, Select, Session, Transport};
 use crate::course::lecture::{self, Click, Deck, Position, Presenter};
 use crate::course::outline::{Outline, StepRole};
 use crate::course::paging::{Phase, Turn};
 use crate::course::slide::Slide;
 use crate::course::study::{Reader, Study};
 use crate::selection::step_view::StepView;
-use crate::selection::tool::Tool;
+use crate::tool::Tool;
 use crate::trace::order::Way;
 
 impl Session {
@@ -70,7 +70,7 @@ impl Session {
     pub(super) fn present_stored(&mut self, id: &str, show: Action) {
         let before = self.reduce(Select::Tool(None)).snapshot();
         let trail = self.trail.clone();
-        *self = self.reduce(show).reduce(Playback::Rewind);
+        *self = self.reduce(show).reduce(Transport::Rewind);
         self.mark_as_authored();
         self.begin_lecture(Presenter::Teacher);
         self.parts.presentation.set_return_to_work(id, before, trail);

@@ -16,7 +16,7 @@ use crate::words::until as words;
 
 /// A control of the time bar.
 #[derive(Clone, Debug)]
-pub enum Playback {
+pub enum Transport {
     /// Goes to a moment.
     Seek(Moment),
     /// Like `Seek`, but does not wait for a large run to be simulated that far.
@@ -57,24 +57,24 @@ pub enum Clock {
 }
 
 impl Session {
-    pub(super) fn control_playback(&mut self, action: Playback) {
+    pub(super) fn control_playback(&mut self, action: Transport) {
         let was_playing = self.player.is_playing();
         self.interrupt_playback();
         match action {
-            Playback::Seek(moment) => self.pause_at(moment),
-            Playback::Aim(moment) => self.aim_at(moment),
-            Playback::Show(id, pick) => self.show(id, pick),
-            Playback::Step(way) => self.step(way),
-            Playback::Advance(Way::Forward) if was_playing => self.finish_motion(),
-            Playback::Advance(way) if self.chapter().is_none() => self.advance(way),
-            Playback::Advance(way) | Playback::Page(way) => self.page(way),
-            Playback::GoTo(step) => self.go_to(step),
-            Playback::Rewind if self.deck().is_some() => self.open_slide((0, 0), Phase::Start),
-            Playback::Rewind => self.pause_at(Moment::default()),
-            Playback::Toggle if !was_playing => self.play(),
-            Playback::Toggle | Playback::Pause => self.parts.player.set_playing(false),
-            Playback::Speed(speed) => self.user.preferences.speed = speed,
-            Playback::RunUntil(condition) => {
+            Transport::Seek(moment) => self.pause_at(moment),
+            Transport::Aim(moment) => self.aim_at(moment),
+            Transport::Show(id, pick) => self.show(id, pick),
+            Transport::Step(way) => self.step(way),
+            Transport::Advance(Way::Forward) if was_playing => self.finish_motion(),
+            Transport::Advance(way) if self.chapter().is_none() => self.advance(way),
+            Transport::Advance(way) | Transport::Page(way) => self.page(way),
+            Transport::GoTo(step) => self.go_to(step),
+            Transport::Rewind if self.deck().is_some() => self.open_slide((0, 0), Phase::Start),
+            Transport::Rewind => self.pause_at(Moment::default()),
+            Transport::Toggle if !was_playing => self.play(),
+            Transport::Toggle | Transport::Pause => self.parts.player.set_playing(false),
+            Transport::Speed(speed) => self.user.preferences.speed = speed,
+            Transport::RunUntil(condition) => {
                 self.parts.player.set_playing(false);
                 self.look(Search::new(condition, self.pictured_run(), self.playhead()));
             }

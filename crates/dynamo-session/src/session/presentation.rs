@@ -10,7 +10,7 @@ use crate::course::paging::Phase;
 use crate::document::activity::Activity;
 use crate::document::history::{History, Snapshot, Trail};
 use crate::document::{Document, Handle};
-use crate::selection::tool::Tool;
+use crate::tool::Tool;
 
 /// A transition between the states of a presentation.
 #[derive(Clone, Debug)]

@@ -8,12 +8,12 @@ use dynamo_sim::history::{BranchTree, Saved};
 use dynamo_sim::trace::loads::has_workload;
 use dynamo_sim::{Moment, View};
 
-use super::{Action, Explain, Layer, Playback, Select, Session};
+use super::{Action, Explain, Layer, Select, Session, Transport};
 use crate::commands::what_if::choices::Choice;
 use crate::commands::what_if::{Offer, WhatIf};
 use crate::document::Edit;
 use crate::document::replay::{OpenReplay, Outcomes, ReplayVerdict, Replayed};
-use crate::selection::tool::Tool;
+use crate::tool::Tool;
 use crate::trace::order::{self, Way};
 use crate::trace::refusal::Refusal;
 
@@ -83,13 +83,13 @@ impl Session {
 
     /// What an action means while a replay is open. Most actions close it, and then apply.
     pub(super) fn redirect_or_close_replay(&mut self, action: Action) -> Action {
-        use Playback::{Advance, Page, Step};
+        use Transport::{Advance, Page, Step};
         if self.pending.replay.is_none() {
             return action;
         }
         match action {
             Action::Select(Select::Close) => return Replaying::Close.into(),
-            Action::Playback(Step(way) | Advance(way) | Page(way))
+            Action::Transport(Step(way) | Advance(way) | Page(way))
             | Action::Explain(Explain::Turn(way)) => return Replaying::Turn(way).into(),
             Action::Select(Select::Type(_) | Select::Client(_) | Select::Light(_))
             | Action::Explain(Explain::Confirm)

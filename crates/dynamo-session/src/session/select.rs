@@ -6,8 +6,8 @@ use dynamo_core::{ClientId, Key, NodeId};
 use dynamo_lab::health::period::Period;
 
 use super::Session;
-use crate::selection::tool::Tool;
 use crate::selection::topic::Topic;
+use crate::tool::Tool;
 
 /// A change of the selection.
 #[derive(Clone, Debug)]

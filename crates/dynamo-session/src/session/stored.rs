@@ -77,7 +77,7 @@ impl Stored {
             | Stored::LessonAt(..)
             | Stored::LessonAfresh(_)
             | Stored::Moves(_)
-            | Stored::Results { reopen_at: Some(_), .. } => Interrupts::Playback,
+            | Stored::Results { reopen_at: Some(_), .. } => Interrupts::Transport,
             _ => Interrupts::Nothing,
         }
     }

@@ -8,7 +8,7 @@ use dynamo_sim::{Moment, View};
 
 use super::{Interrupts, Jump, Merge, Session, UserInput};
 use crate::document::activity::Activity;
-use crate::selection::tool::Tool;
+use crate::tool::Tool;
 use crate::tour::chapter::Chapter;
 use crate::tour::insight::Insight;
 use crate::tour::prediction::{Guess, Prediction, StoredGuess};
@@ -69,7 +69,7 @@ impl Session {
     /// The step that follows the result of the action that is playing.
     pub fn suggestion(&self) -> Option<Suggestion> {
         let Activity::Chapter(chapter, example) = self.document.activity else { return None };
-        let mut result = self.interrupted(Interrupts::Playback);
+        let mut result = self.interrupted(Interrupts::Transport);
         result.skip_to_result();
         let run = &result.document.run;
         let view = run.get().view_at(result.playhead());

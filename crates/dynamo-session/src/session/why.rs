@@ -6,7 +6,7 @@ use dynamo_core::RequestId;
 use dynamo_sim::Moment;
 use dynamo_sim::trace::EventId;
 
-use super::{Playback, Session};
+use super::{Session, Transport};
 use crate::selection::why::{self, Answer, Asked, Side, WhySubject};
 use crate::selection::{BeforeWhy, FocusChange};
 use crate::trace::order::Way;
@@ -44,7 +44,7 @@ impl Session {
             }
             Explain::Event(id, pick) => {
                 self.open_selected_request();
-                self.control_playback(Playback::Show(id, pick));
+                self.control_playback(Transport::Show(id, pick));
             }
             Explain::Request(id) => self.explain_request(id),
             Explain::Confirm => self.confirm_story(),

@@ -17,7 +17,7 @@ use crate::document::file::default_mode;
 use crate::selection::Selection;
 use crate::selection::opening::first_key;
 use crate::selection::step_view::StepView;
-use crate::session::{Action, Playback, Session};
+use crate::session::{Action, Session, Transport};
 use crate::trace::shared::SharedRun;
 
 /// How many records are simulated for a picture on paper.
@@ -78,11 +78,11 @@ pub async fn of_session_in_slices(session: &Session, slicer: &Slicer) -> Session
     let differs =
         run.index().steps.all().iter().position(|step| step.subject == StepSubject::TreesDiffer);
     session.reduce(match differs.filter(|_| is_merkle(session)) {
-        Some(step) => Action::Playback(Playback::GoTo(step)),
+        Some(step) => Action::Transport(Transport::GoTo(step)),
         None => {
             let script = run.get().script().clone();
             let moment = best_moment(&mut Run::begin(script), PRINTED_RECORDS, slicer).await;
-            Action::Playback(Playback::Seek(moment))
+            Action::Transport(Transport::Seek(moment))
         }
     })
 }
@@ -93,15 +93,15 @@ pub fn of_step(session: &Session, step: usize) -> Session {
     let Some(study) = session.document.study() else { return start };
     // Playing it would lead on to the steps after it.
     if study.pages.interlude(step).is_some() {
-        return start.reduce(Playback::Seek(study.ends(step)));
+        return start.reduce(Transport::Seek(study.ends(step)));
     }
     if !matches!(study.lesson.steps[step].act, Act::Goal(_)) {
         // Views withhold their verdict until something is predicted.
         let answered = start.reduce(Action::Read(Reader::Predicts(Vec::new())));
-        return answered.reduce(Playback::Seek(study.ends(step)));
+        return answered.reduce(Transport::Seek(study.ends(step)));
     }
     let solved = start.reduce(Action::Read(Reader::GivesUp));
-    solved.reduce(Playback::Seek(solved.player.stop().map_or(solved.playhead(), |it| it.end)))
+    solved.reduce(Transport::Seek(solved.player.stop().map_or(solved.playhead(), |it| it.end)))
 }
 
 /// How much there is to see: faults, hints, and versions of the key that differ.

@@ -4,7 +4,7 @@ use dynamo_sim::sliced::Slicer;
 use dynamo_sim::{Moment, Run, Time};
 
 use crate::document::player::Speed;
-use crate::session::{Clock, Playback, Select, Session};
+use crate::session::{Clock, Select, Session, Transport};
 
 /// The milliseconds of one frame of playback, and the frames between two scenes of an animation.
 const FRAME: f64 = 20.0;
@@ -78,8 +78,9 @@ impl Scenes {
 
     fn from(session: &Session, start: Moment) -> Self {
         let seek =
-            if start == Moment::default() { Playback::Rewind } else { Playback::Seek(start) };
-        let actions = [Playback::Speed(Speed::Automatic), seek, Playback::Pause, Playback::Toggle];
+            if start == Moment::default() { Transport::Rewind } else { Transport::Seek(start) };
+        let actions =
+            [Transport::Speed(Speed::Automatic), seek, Transport::Pause, Transport::Toggle];
         let unpicked = session.reduce(Select::Pick(None));
         let playing = actions.into_iter().fold(unpicked, |session, action| session.reduce(action));
         Scenes { until: session.playhead(), ..Scenes::until_pause(playing) }
@@ -110,7 +111,7 @@ impl Iterator for Scenes {
         }
         self.has_begun = true;
         if !self.session.player.is_playing() && self.has_more_to_show() {
-            self.session = self.session.reduce(Playback::Toggle);
+            self.session = self.session.reduce(Transport::Toggle);
         }
         self.is_over = !self.session.player.is_playing();
         Some(self.session.clone())

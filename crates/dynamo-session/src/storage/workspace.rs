@@ -26,13 +26,13 @@ use dynamo_sim::history::{BranchTree, Place};
 
 use crate::course::study::Study;
 use crate::document::{Document, Handle};
-use crate::selection::tool::Tool;
 use crate::session::{Action, Author, Navigate, Select, Session, Stored, Unstored};
 use crate::storage::embedded::EmbeddedRun;
 use crate::storage::homework::Homework;
 use crate::storage::library::{
     Content, DocumentKind, DocumentStatus, Library, Scope, StoredDocument, Version, is_untouched,
 };
+use crate::tool::Tool;
 use draft::Draft;
 use earlier_copy::EarlierCopies;
 use room::{RunWarning, without_warning};

@@ -6,7 +6,7 @@ use dynamo_sim::trace::EventId;
 
 use crate::course::study::Reader;
 use crate::session::{
-    Action, Branching, Explain, Merge, Navigate, Playback, Replaying, Select, Touring, UserInput,
+    Action, Branching, Explain, Merge, Navigate, Replaying, Select, Touring, Transport, UserInput,
 };
 
 /// How an action relates to one that waits. The kinds are ordered, and a press has the highest
@@ -46,7 +46,7 @@ impl Kind {
     pub(super) fn of(action: &Action) -> Kind {
         match action {
             Action::Select(_)
-            | Action::Playback(Playback::Speed(_))
+            | Action::Transport(Transport::Speed(_))
             | Action::Merge(Merge::Options(_) | Merge::Close)
             | Action::Replaying(Replaying::Turn(_) | Replaying::Close)
             | Action::Say(_)
@@ -56,12 +56,12 @@ impl Kind {
 
             Action::Clock(_) => Kind::Frame,
 
-            Action::Playback(
-                Playback::Seek(_)
-                | Playback::Aim(_)
-                | Playback::Show(..)
-                | Playback::GoTo(_)
-                | Playback::Rewind,
+            Action::Transport(
+                Transport::Seek(_)
+                | Transport::Aim(_)
+                | Transport::Show(..)
+                | Transport::GoTo(_)
+                | Transport::Rewind,
             )
             | Action::Branching(Branching::Visit(..))
             | Action::Explain(
@@ -77,13 +77,13 @@ impl Kind {
             | Action::Undo
             | Action::Redo
             | Action::AvoidRace
-            | Action::Playback(
-                Playback::Step(_)
-                | Playback::Advance(_)
-                | Playback::Page(_)
-                | Playback::Toggle
-                | Playback::Pause
-                | Playback::RunUntil(_),
+            | Action::Transport(
+                Transport::Step(_)
+                | Transport::Advance(_)
+                | Transport::Page(_)
+                | Transport::Toggle
+                | Transport::Pause
+                | Transport::RunUntil(_),
             )
             | Action::Explain(Explain::Turn(_) | Explain::WhyInOther(_))
             | Action::Merge(Merge::Begin(_) | Merge::Open(_))
@@ -131,7 +131,7 @@ pub(super) fn only_shows(action: &Action) -> bool {
     !Kind::of(action).blocks_commands()
         || matches!(
             action,
-            Action::Playback(_)
+            Action::Transport(_)
                 | Action::Explain(_)
                 | Action::Replaying(Replaying::Open(_))
                 | Action::Branching(Branching::Vary(_) | Branching::Compare(_))
@@ -157,7 +157,7 @@ pub(super) fn named_event(action: &Action) -> Option<EventId> {
                 None
             }
         }
-        Action::Playback(Playback::Show(id, _))
+        Action::Transport(Transport::Show(id, _))
         | Action::Now(UserInput::WhatIf(id, _) | UserInput::Hold(id))
         | Action::Explain(
             Explain::Why(Question::Event(id)) | Explain::WhyInOther(id) | Explain::Event(id, _),

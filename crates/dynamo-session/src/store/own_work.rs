@@ -3,7 +3,7 @@
 
 use super::{Due, Store};
 use crate::selection::why::WhySubject;
-use crate::session::{Action, Clock, Explain, Playback, Replaying, Select, Session};
+use crate::session::{Action, Clock, Explain, Replaying, Select, Session, Transport};
 use crate::trace::preparation::Preparation;
 
 /// What the session still lacks.
@@ -61,7 +61,7 @@ impl OwnWork {
         match self {
             OwnWork::Replay => Some(Replaying::Close.into()),
             OwnWork::Confirm => Some(Select::CloseWhy.into()),
-            OwnWork::Search => Some(Playback::Pause.into()),
+            OwnWork::Search => Some(Transport::Pause.into()),
             OwnWork::Load => None,
         }
     }

@@ -3,7 +3,7 @@
 use dynamo_analysis::overview::Mode;
 use dynamo_explain::steps::notes::Note;
 use dynamo_session::host::figure;
-use dynamo_session::session::{Clock, Playback, Select, Session};
+use dynamo_session::session::{Clock, Select, Session, Transport};
 use dynamo_session::tour::examples;
 use dynamo_session::trace::order::Way;
 use strum::VariantArray;
@@ -91,7 +91,7 @@ fn every_caption_of_an_example_is_read() {
 fn next_does_not_show_the_caption_of_a_later_step() {
     let script =
         "setup textbook\n# First.\nat 1s c1 put a x\n# The answer.\nat 1.002s c2 put a y\n";
-    let first = Recording::of(&opened(script), Playback::Advance(Way::Forward).into());
+    let first = Recording::of(&opened(script), Transport::Advance(Way::Forward).into());
     let steps = first.rest.document.run.index().steps.clone();
     assert_eq!(steps.over(first.rest.playhead()), 1);
     assert!(first.frames.iter().all(|frame| frame.player.fixed_caption() != Some("The answer.")));

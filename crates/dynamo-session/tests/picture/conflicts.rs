@@ -6,7 +6,7 @@ use dynamo_check::summary::Summary;
 use dynamo_explain::review::report;
 use dynamo_explain::walkthrough;
 use dynamo_scene::layout::Size;
-use dynamo_session::session::{Navigate, Playback, Session};
+use dynamo_session::session::{Navigate, Session, Transport};
 use dynamo_sim::{Moment, Time, TraceEvent};
 
 use super::{Picture, SIZES};
@@ -22,7 +22,7 @@ fn ended(script: &str) -> Session {
     let script = format!("dynamo 1\nsetup {}\nuntil 9s\n", script.replace("; ", "\n"));
     let session =
         Session::default().reduce(Navigate::Open(Box::new(script.parse().expect(&script))));
-    session.reduce(Playback::Seek(Moment::at(Time(8_000_000))))
+    session.reduce(Transport::Seek(Moment::at(Time(8_000_000))))
 }
 
 /// A stage with room for the longest wordings.

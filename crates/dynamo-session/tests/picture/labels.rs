@@ -3,7 +3,7 @@
 use dynamo_analysis::pick::Pick;
 use dynamo_core::Key;
 use dynamo_scene::layout::Size;
-use dynamo_session::session::{Jump, Navigate, Playback, Select, Session, Touring};
+use dynamo_session::session::{Jump, Navigate, Select, Session, Touring, Transport};
 use dynamo_session::shown::ring_data::{Frame, RingData};
 use dynamo_session::tour::chapter::Chapter;
 use dynamo_sim::{Moment, Time};
@@ -160,7 +160,7 @@ fn nodes_that_have_only_a_colour_are_listed_with_their_versions() {
         at 0s crash n2\nat 1ms c1 put basket tea via n1\nuntil 1s\n";
     let session = Session::default()
         .reduce(Navigate::Open(Box::new(script.parse().expect("a script"))))
-        .reduce(Playback::Seek(Moment::at(Time(500_000))));
+        .reduce(Transport::Seek(Moment::at(Time(500_000))));
     let holders = |size: Size| {
         let items = Picture::of(&session, size).items;
         let lines = items.iter().filter(|it| it.id.starts_with("holders."));

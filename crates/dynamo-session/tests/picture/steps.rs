@@ -9,7 +9,7 @@ use dynamo_core::{Endpoint, Key, NodeId, Versions};
 use dynamo_explain::phrases::Names;
 use dynamo_explain::steps::RunStep;
 use dynamo_scene::shape::Item;
-use dynamo_session::session::{Navigate, Playback, Select, Session};
+use dynamo_session::session::{Navigate, Select, Session, Transport};
 use dynamo_session::shown::ring_data::{Frame, RingData};
 use dynamo_session::tour::examples::RUNS;
 use dynamo_sim::View;
@@ -221,7 +221,7 @@ pub fn check_steps(session: &Session, name: &str) -> BTreeSet<&'static str> {
         if steps.get(index + 1).is_some_and(|it| it.end == step.end) {
             continue;
         }
-        let session = &session.reduce(Playback::GoTo(index));
+        let session = &session.reduce(Transport::GoTo(index));
         let mut sight = RingData::of(session, session.playhead());
         sight.pick = sight.overlapped().map(Pick::Request);
         let caption = run.caption(&sight.view, None);

@@ -4,8 +4,8 @@ use dynamo_analysis::causality::Question;
 use dynamo_session::address::entries::{Browser, Entries, HistoryEntry, Place};
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::merge::unmerged;
-use dynamo_session::selection::tool::Tool;
-use dynamo_session::session::{Action, Clock, Explain, Layer, Merge, Playback, Select, Session};
+use dynamo_session::session::{Action, Clock, Explain, Layer, Merge, Select, Session, Transport};
+use dynamo_session::tool::Tool;
 
 use super::{assert_same_picture, clicks};
 use crate::integration::driver::{Case, Dice, after, after_all, clicked, key, script, view};
@@ -164,10 +164,10 @@ fn a_merge_that_playback_shows_again_has_its_entry_at_once() {
     // With a later command, playback goes on beyond the get.
     let mut page = Page::load(after_all(&conflict, &["crash n5"]));
     page.show(page.session.reduce(Action::Merge(Merge::Open(read))));
-    page.show(page.session.reduce(Playback::Rewind));
+    page.show(page.session.reduce(Transport::Rewind));
     assert_eq!(page.history.current, 0);
 
-    page.show(page.session.reduce(Playback::Toggle));
+    page.show(page.session.reduce(Transport::Toggle));
     while page.session.player.is_playing() && page.session.layers().is_empty() {
         page.show(page.session.reduce(Clock::Tick(50.0)));
     }

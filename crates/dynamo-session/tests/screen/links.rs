@@ -6,7 +6,7 @@ use dynamo_session::address::options::{Screen, with_options};
 use dynamo_session::address::repair::Repaired;
 use dynamo_session::address::{embedded_fragment, left_out};
 use dynamo_session::commands::what_if::WhatIf;
-use dynamo_session::session::{Branching, Explain, Layer, Playback, Replaying, Select, Session};
+use dynamo_session::session::{Branching, Explain, Layer, Replaying, Select, Session, Transport};
 use dynamo_sim::{Moment, Time};
 
 use super::clicks::results;
@@ -33,7 +33,7 @@ fn notice(session: &Session) -> &str {
 
 fn traffic(fields: &str, seconds: u64) -> Session {
     let run = opened(&format!("setup nodes=5\nworkload {fields}\nuntil {seconds}s"));
-    loaded(run.reduce(Playback::Aim(Moment::at(Time(seconds * 1_000_000)))))
+    loaded(run.reduce(Transport::Aim(Moment::at(Time(seconds * 1_000_000)))))
 }
 
 #[test]
@@ -58,7 +58,7 @@ fn typing_a_title_keeps_the_explanation_and_the_replay_open_and_in_the_link() {
 fn an_explanation_of_a_large_run_opens_once_that_is_loaded() {
     let busy =
         "dynamo 1\nsetup nodes=64 hint-scan-every=1ms\nat 800ms c1 put basket milk\nuntil 1s\n";
-    let late = loaded(opened(busy).reduce(Playback::Aim(Moment::at(Time(900_000)))));
+    let late = loaded(opened(busy).reduce(Transport::Aim(Moment::at(Time(900_000)))));
     let why = asking_why(&late).reduce(Explain::Step(1));
     let link = link(&why);
     assert!(Session::default().reduce(asked(&link).expect("a run")).is_loading());

@@ -3,7 +3,7 @@
 use dynamo_analysis::overview::Mode;
 use dynamo_analysis::replicas::merged;
 use dynamo_session::commands::presets::Preset;
-use dynamo_session::session::{Action, Branching, Clock, Navigate, Playback, Select, Session};
+use dynamo_session::session::{Action, Branching, Clock, Navigate, Select, Session, Transport};
 use dynamo_session::shown::health::Report;
 use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::{Moment, Time};
@@ -55,7 +55,7 @@ fn traffic_plays_in_real_time_and_no_action_stops_it() {
 
     // Reading resumes after each command, and a link reads everything anew.
     let replayed = Session::default().reduce(Navigate::OpenLink(Box::new(session.link())));
-    let session = session.reduce(Playback::Pause);
+    let session = session.reduce(Transport::Pause);
     assert_eq!(replayed.notice, None);
     assert_eq!(report(&replayed).runs[0].1, report(&session).runs[0].1);
     let (run, until) = (&session.document.run, session.document.run.known_until());
@@ -99,8 +99,9 @@ fn automatic_speed_plays_a_heavy_workload_at_a_hundred_requests_per_second() {
     let load = "at 0s workload clients=24 rate=1000 reads=0.5 keys=40 skew=0 length=1s\n";
     let script = format!("dynamo 1\nsetup nodes=5 seed=5\n{load}{load}until 1s\n");
     let session = Session::default().reduce(Navigate::Open(Box::new(script.parse().unwrap())));
-    let session = session.reduce(Playback::Seek(Moment::at(Time(400_000)))).reduce(Playback::Pause);
-    let session = watched(session.reduce(Playback::Toggle), 2);
+    let session =
+        session.reduce(Transport::Seek(Moment::at(Time(400_000)))).reduce(Transport::Pause);
+    let session = watched(session.reduce(Transport::Toggle), 2);
     let played = session.playhead().time.as_micros() - 400_000;
     assert!((90_000..=100_000).contains(&played), "{played}");
 }
@@ -109,7 +110,7 @@ fn automatic_speed_plays_a_heavy_workload_at_a_hundred_requests_per_second() {
 #[ignore = "slow"]
 fn default_traffic_lasts_five_minutes_and_says_when_it_reaches_the_limit() {
     let faulty = switched_on().reduce(Action::in_turn(Preset::CrashReplica));
-    let end = faulty.reduce(Playback::Seek(Moment::at(Time(3_000_000_000))));
+    let end = faulty.reduce(Transport::Seek(Moment::at(Time(3_000_000_000))));
     assert!(end.playhead().time > Time(300_000_000), "{}", end.playhead());
     assert!(end.notice.clone().is_some_and(|it| it.text.contains("reached the limit")));
 }

@@ -10,7 +10,7 @@ use dynamo_core::NodeId;
 use dynamo_scene::layout::Size;
 use dynamo_session::commands::merkle::{Experiment, MerkleStep};
 use dynamo_session::selection::topic::Topic;
-use dynamo_session::session::{Action, Jump, Playback, Select, Session, UserInput};
+use dynamo_session::session::{Action, Jump, Select, Session, Transport, UserInput};
 use dynamo_session::status::{ClusterProblem, Concern};
 use dynamo_sim::reach::{are_connected, is_running};
 use dynamo_sim::{Command, View};
@@ -174,7 +174,7 @@ fn walk(seed: u64) -> Seen {
                 .reduce(command("workload off"))
                 .reduce(Jump::ToResult);
         }
-        session = session.reduce(Playback::Pause);
+        session = session.reduce(Transport::Pause);
         seen.extend(assert_agrees(&session));
         if let Some(problem) = status(&session).problems.iter().rfind(|it| !it.remedies.is_empty())
             && problem.concern != Concern::Leftover

@@ -6,7 +6,7 @@ use dynamo_scene::layout::Size;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::selection::why;
 use dynamo_session::session::{
-    Action, Explain, Jump, Navigate, Playback, Select, Session, UserInput,
+    Action, Explain, Jump, Navigate, Select, Session, Transport, UserInput,
 };
 use dynamo_session::shown::Shown;
 use dynamo_session::shown::health::Report;
@@ -66,7 +66,7 @@ fn a_node_that_has_left_gives_its_room_back() {
         assert!(texts(&left, PHONE, "node.n6").is_empty());
         assert_eq!(texts(&left, PHONE, "node.n2"), texts(&clicked(&[PUT]), PHONE, "node.n2"));
         assert!(
-            !texts(&left.reduce(Playback::Seek(joined.playhead())), PHONE, "node.n6").is_empty()
+            !texts(&left.reduce(Transport::Seek(joined.playhead())), PHONE, "node.n6").is_empty()
         );
         let all_keys = left.reduce(Select::Mode(Mode::Keys));
         assert!(!texts(&all_keys, PHONE, "node.n6").is_empty());
@@ -78,7 +78,7 @@ fn a_node_that_has_left_gives_its_room_back() {
 fn stopped_traffic_gives_the_room_of_its_chart_back() {
     let running = waited(&clicked(&[TRAFFIC]), 1_000);
     let stopped = waited(&running, 500).reduce(command("workload off"));
-    let back = stopped.reduce(Playback::Seek(running.playhead()));
+    let back = stopped.reduce(Transport::Seek(running.playhead()));
     assert_eq!(
         [running, stopped, back].map(|it| on_page(&it).open_chart().is_some()),
         [true, false, true]
@@ -101,7 +101,7 @@ fn an_accidental_race_is_one_click_from_the_script_of_a_patient_user() {
             assert_eq!(script(&corrected.reduce(Action::Undo)), script(&patient));
         }
     }
-    for deliberate in [start.reduce(command(PUT)).reduce(Playback::Pause), start] {
+    for deliberate in [start.reduce(command(PUT)).reduce(Transport::Pause), start] {
         assert_eq!(deliberate.reduce(aimed("crash n1")).race_offer(), None);
     }
 }
@@ -116,7 +116,7 @@ fn one_line_names_a_branch_and_what_is_undone() {
     assert_eq!(line(&undone.reduce(Action::Undo)), "Undone: crash n3.");
     assert_eq!(line(&undone.reduce(Action::Redo)), "Redone: put.");
     assert_eq!(line(&session.reduce(Navigate::Reset).reduce(Action::Undo)), "Undone: new cluster.");
-    let branched = session.reduce(Playback::GoTo(0)).reduce(command("crash n2"));
+    let branched = session.reduce(Transport::GoTo(0)).reduce(command("crash n2"));
     assert!(line(&branched).contains("branch"));
     assert!(line(&branched.reduce(Action::Undo)).contains("n2"));
 }
@@ -145,7 +145,7 @@ fn the_headline_says_when_all_requests_of_traffic_fail() {
     let opened = crate::integration::driver::opened(script);
     let at = |millis: u64| {
         let moment = dynamo_sim::Moment::at(dynamo_sim::Time(millis * 1_000));
-        opened.reduce(dynamo_session::session::Playback::Seek(moment))
+        opened.reduce(dynamo_session::session::Transport::Seek(moment))
     };
     assert!(texts(&at(1_100), PHONE, "legend.failing").is_empty());
     for size in [PHONE, Size::default()] {

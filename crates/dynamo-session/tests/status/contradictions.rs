@@ -4,7 +4,7 @@ use dynamo_analysis::overview::Mode;
 use dynamo_analysis::replicas::merged;
 use dynamo_core::NodeId;
 use dynamo_session::commands::presets::Preset;
-use dynamo_session::session::{Action, Jump, Navigate, Playback, Select, Session, UserInput};
+use dynamo_session::session::{Action, Jump, Navigate, Select, Session, Transport, UserInput};
 use strum::VariantArray;
 
 use super::agreement::{WIDE, assert_agrees};
@@ -63,7 +63,7 @@ fn gossip_counts_the_nodes_that_have_tiles() {
 
     let session = in_mode(Mode::Gossip, &["join n6", "join n7"]);
     let step = labels(&session).iter().position(|label| label == "add n7").unwrap();
-    assert_eq!(texts(&session.reduce(Playback::GoTo(step)), WIDE, "n7.state"), ["joining"]);
+    assert_eq!(texts(&session.reduce(Transport::GoTo(step)), WIDE, "n7.state"), ["joining"]);
 }
 
 #[test]

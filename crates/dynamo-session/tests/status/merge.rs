@@ -2,7 +2,7 @@
 
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::selection::topic::Topic;
-use dynamo_session::session::{Action, Playback, Select, Session};
+use dynamo_session::session::{Action, Select, Session, Transport};
 use strum::VariantArray;
 
 use super::{status, summary};
@@ -49,9 +49,9 @@ fn the_merge_follows_a_pause_or_a_second_press_but_no_other_command() {
     let press = remedy(&conflict());
     let playing = waited(&conflict().reduce(press.clone()), 300);
     assert_eq!(merged_key(&playing), None);
-    let running_freely = conflict().reduce(Playback::Toggle);
+    let running_freely = conflict().reduce(Transport::Toggle);
     for session in [
-        after(&playing.reduce(Playback::Pause), Playback::Toggle),
+        after(&playing.reduce(Transport::Pause), Transport::Toggle),
         playing.reduce(press.clone()),
         waited(&running_freely.reduce(press), 10_000),
     ] {

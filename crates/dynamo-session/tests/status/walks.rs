@@ -3,7 +3,7 @@
 use dynamo_analysis::overview::Mode;
 use dynamo_check::cursor::CheckCursor;
 use dynamo_core::Duration;
-use dynamo_session::session::{Action, Jump, Playback, Select, Session};
+use dynamo_session::session::{Action, Jump, Select, Session, Transport};
 use dynamo_session::status::Concern;
 use dynamo_sim::trace::Wait;
 use dynamo_sim::{Command, Moment, Status};
@@ -86,7 +86,7 @@ fn walk(seed: u64, setting: &str) -> Session {
         session = waited(&session.reduce(action).reduce(Jump::ToResult), 200);
         texts(&session.reduce(Select::Mode(dice.pick(Mode::VARIANTS))), PHONE, "");
     }
-    session.reduce(command("workload off")).reduce(Playback::Pause)
+    session.reduce(command("workload off")).reduce(Transport::Pause)
 }
 
 #[test]

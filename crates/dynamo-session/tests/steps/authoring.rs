@@ -6,7 +6,7 @@ use dynamo_session::course::outline::{Choice, Outline, StepRole};
 use dynamo_session::course::study::Reader;
 use dynamo_session::files::opening;
 use dynamo_session::selection::arrangement::Arrangement;
-use dynamo_session::session::{Action, Navigate, Playback, Session};
+use dynamo_session::session::{Action, Navigate, Session, Transport};
 use dynamo_sim::randomness::Seed;
 
 use crate::integration::driver::{after, clicked, command, labels};
@@ -101,20 +101,20 @@ fn a_student_solves_it_their_own_way_and_continues_from_the_solution() {
     for (step, label) in ["put", "set R", "put"].into_iter().enumerate() {
         assert!(!it.is_step_over(), "{label}");
         it = read(&it, Reader::GoesOn);
-        assert_eq!(it.playhead(), list.reduce(Playback::GoTo(step)).playhead());
+        assert_eq!(it.playhead(), list.reduce(Transport::GoTo(step)).playhead());
         // It has no text, and so leads on to the prediction.
         assert_eq!(it.awaits_prediction(), label == "set R");
         assert_eq!(it.is_step_over(), label != "set R", "{label}");
         it = read(&it, Reader::Turns(step + 1));
     }
     assert_eq!(labels(&it), ["put", "set R", "put"], "the solution is not in the student's run");
-    assert!(!after(&it, Playback::Toggle).is_step_over());
+    assert!(!after(&it, Transport::Toggle).is_step_over());
     it = after(&after(&it, command("crash n2")), command("c1 put basket own"));
     assert!(it.is_step_over());
 
     it = read(&it, Reader::Turns(4));
     assert!(it.notice.clone().unwrap().text.contains("author's solution"));
-    assert_eq!(it.playhead(), list.reduce(Playback::GoTo(5)).playhead());
+    assert_eq!(it.playhead(), list.reduce(Transport::GoTo(5)).playhead());
     assert_eq!(labels(&it), labels(&list)[..9]);
     assert_eq!(read(&it, Reader::Turns(5)).selection.view, Some(Tab::Replicas));
     it = after(&read(&it, Reader::Turns(7)), command("c1 put basket own"));

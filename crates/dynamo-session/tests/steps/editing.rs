@@ -3,7 +3,7 @@
 use dynamo_analysis::overview::{Mode, Tab};
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::session::{
-    Action, Branching, Clock, Jump, Navigate, Playback, Select, Session, UserInput,
+    Action, Branching, Clock, Jump, Navigate, Select, Session, Transport, UserInput,
 };
 use dynamo_session::trace::order::Way;
 use dynamo_sim::Command;
@@ -16,16 +16,16 @@ use crate::integration::driver::{after, caption, clicked, command, labels, opene
 #[test]
 fn an_inserted_put_causes_no_conflict_and_the_original_remains() {
     let old = clicked(&["c1 put basket a", "c1 put basket b", "c1 get basket"]);
-    let new = after(&old.reduce(Playback::GoTo(0)), command("c1 put basket x"));
+    let new = after(&old.reduce(Transport::GoTo(0)), command("c1 put basket x"));
     assert_eq!(labels(&new), ["put", "put", "put", "c1 get"]);
-    assert_eq!(caption(&new.reduce(Playback::GoTo(3))), "c1 gets C, “b”.");
+    assert_eq!(caption(&new.reduce(Transport::GoTo(3))), "c1 gets C, “b”.");
     assert_eq!(labels(&new.reduce(Branching::Switch(Place::Trunk))), labels(&old));
     assert_eq!(new.reduce(Action::Undo).document.tree, old.document.tree);
 }
 
 #[test]
 fn a_put_before_a_crash_finds_the_node_up() {
-    let start = clicked(&["crash n3"]).reduce(Playback::Rewind);
+    let start = clicked(&["crash n3"]).reduce(Transport::Rewind);
     assert_eq!(labels(&after(&start, command("c1 put basket a"))), ["put", "crash n3"]);
 }
 
@@ -52,7 +52,7 @@ fn links_and_files_keep_the_caption_mode_and_view_of_any_step() {
     let session =
         after(&session.reduce(Select::Mode(Mode::Keys)), Action::InTurn(UserInput::AddKeys(4)));
     assert_eq!(labels(&session)[4..], ["handoff", "4 puts"]);
-    let edited = captioned(&session.reduce(Playback::GoTo(4)), 4, "[hint] Home.")
+    let edited = captioned(&session.reduce(Transport::GoTo(4)), 4, "[hint] Home.")
         .with_outline(&|it| it.items[4].arrangement.view = Some(Tab::Replicas), false);
     let link = Link::read(&edited.link().fragment().unwrap()).unwrap().unwrap();
     for mut it in
@@ -63,7 +63,7 @@ fn links_and_files_keep_the_caption_mode_and_view_of_any_step() {
             ("[hint] Home.", Some(Tab::Replicas))
         );
         for (step, mode) in [(5, Mode::Keys), (3, Mode::Key)] {
-            it = it.reduce(Playback::GoTo(step));
+            it = it.reduce(Transport::GoTo(step));
             assert_eq!((it.mode(), it.selection.view), (mode, None));
         }
         assert_eq!(caption(&it), "n3 starts.");
@@ -130,7 +130,7 @@ fn a_moved_step_keeps_its_caption_and_stays_selected() {
 fn a_title_reaches_links_and_files_also_from_a_branch() {
     let session = clicked(&["c1 put basket a", "c1 get basket"]).with_title("Week", "", false);
     let session = session.with_title("Week 7 ", "Why?\nBecause.", true);
-    let branch = after(&session.reduce(Playback::GoTo(0)), command("crash n3"));
+    let branch = after(&session.reduce(Transport::GoTo(0)), command("crash n3"));
     assert_eq!(branch.link().script.about, ["# Week 7", "# Why? Because."]);
     assert_eq!(opened(&session.text()).document.title().unwrap(), "Week 7");
     assert_eq!(session.reduce(Action::Undo).document.title(), None);
@@ -154,11 +154,11 @@ fn swapped_lines_of_a_script_get_a_notice() {
 fn a_fault_that_followed_a_response_still_does_when_the_request_gets_slower() {
     let cut = "cut n1 n2 from n3 n4 n5";
     // The cut does not wait for the put's hint.
-    let put = clicked(&["crash n3", "c1 put basket a"]).reduce(Playback::GoTo(1));
+    let put = clicked(&["crash n3", "c1 put basket a"]).reduce(Transport::GoTo(1));
     let session = after(&put, command(cut));
     assert_eq!(labels(&session)[..3], ["crash n3", "put", "partition"]);
 
-    let inserted = after(&session.reduce(Playback::GoTo(0)), command("crash n2"));
+    let inserted = after(&session.reduce(Transport::GoTo(0)), command("crash n2"));
     let edited = session.with_commands(0, &["slow n1 10".parse().unwrap()]).unwrap();
     for session in [inserted, edited] {
         let labels = labels(&session);
@@ -174,7 +174,7 @@ fn a_step_takes_a_line_that_names_more_nodes() {
     let old = captioned(&clicked(&["crash n3", "c1 put basket a", "c1 get basket"]), 0, "Down.");
     let new = old.with_commands(0, &commands(&["crash n2", "crash n3"])).unwrap();
     assert_eq!(captions(&new), ["crash n2, n3: Down."]);
-    assert_eq!(caption(&new.reduce(Playback::GoTo(labels(&new).len() - 1))), "c1 gets A, “a”.");
+    assert_eq!(caption(&new.reduce(Transport::GoTo(labels(&new).len() - 1))), "c1 gets A, “a”.");
     assert_eq!(new.reduce(Action::Undo).document.tree, old.document.tree);
 
     let error = |step, lines: &[&str]| old.with_commands(step, &commands(lines)).err().unwrap();
@@ -226,12 +226,12 @@ fn random_clicks_rewinds_moves_and_edits_keep_steps_in_order() {
             let chosen = below(expected.len().max(1));
             match (below(9), actions(&session).get(chosen)) {
                 (0, Some((step, _))) => {
-                    (session, position) = (session.reduce(Playback::GoTo(*step)), chosen + 1)
+                    (session, position) = (session.reduce(Transport::GoTo(*step)), chosen + 1)
                 }
                 (kind @ (1 | 2), Some((step, _))) => {
                     let commands = vec![new; kind - 1];
                     let Ok(next) =
-                        session.reduce(Playback::GoTo(*step)).with_commands(*step, &commands)
+                        session.reduce(Transport::GoTo(*step)).with_commands(*step, &commands)
                     else {
                         continue;
                     };
@@ -263,7 +263,7 @@ fn random_clicks_rewinds_moves_and_edits_keep_steps_in_order() {
             let context = format!("seed {seed}: {:?}\n{}", labels(&session), run.get().script());
             assert!(all.iter().map(|it| &it.1).eq(&expected), "{context}");
             for (count, (step, _)) in all.iter().enumerate() {
-                let events = run.events_at(session.reduce(Playback::GoTo(*step)).playhead());
+                let events = run.events_at(session.reduce(Transport::GoTo(*step)).playhead());
                 let shown = run.index().acts.iter().filter(|it| (it.0 as usize) < events);
                 assert_eq!(shown.count(), count + 1, "{context}");
             }

@@ -6,7 +6,7 @@ use dynamo_scene::stage::{GET_THROUGH, POWER, RELEASE};
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::course::outline::StepRole;
 use dynamo_session::course::study::{Reader, Study};
-use dynamo_session::session::{Action, Navigate, Playback, Session, UserInput};
+use dynamo_session::session::{Action, Navigate, Session, Transport, UserInput};
 use dynamo_session::shown::exercise::lazy::LazyStudent;
 use dynamo_session::shown::exercise::{Control, Entries, controls};
 use dynamo_session::shown::ring_data::{Frame, RingData};
@@ -222,7 +222,7 @@ fn after_a_merge_that_fails_the_form_has_that_value_and_no_further_item() {
 fn starting_over_leaves_a_dead_end() {
     let start = begin(&teach(GUIDE, "get .. get", "Read milk.").0);
     // Time alone spoils it too: a fallback node hands the write off.
-    let waited = attempt(&start, "Power n5").reduce(Playback::Seek(Moment::at(Time(5_000_000))));
+    let waited = attempt(&start, "Power n5").reduce(Transport::Seek(Moment::at(Time(5_000_000))));
     for stuck in [attempt(&start, "Send to=n1; Get; Get; Send to=n2; Get; Send to=n3; Get"), waited]
     {
         assert!(is_dead_end(&stuck));

@@ -6,7 +6,7 @@ use dynamo_session::course::outline::graded::GradedQuestion;
 use dynamo_session::course::study::Reader;
 use dynamo_session::course::task::GradedTask;
 use dynamo_session::files::opening;
-use dynamo_session::session::{Action, Navigate, Playback, Session};
+use dynamo_session::session::{Action, Navigate, Session, Transport};
 use dynamo_session::trace::order::Way;
 use dynamo_sim::history::Saved;
 
@@ -92,7 +92,7 @@ fn questions_that_were_written_in_another_layout_keep_their_text() {
 #[test]
 fn they_survive_every_edit_of_the_steps_and_a_saved_file() {
     let list = asking(&steps(), &questions());
-    let branched = after(&list.reduce(Playback::GoTo(0)), command("crash n1"));
+    let branched = after(&list.reduce(Transport::GoTo(0)), command("crash n1"));
     assert!(!branched.document.tree.branches().is_empty());
     let typed = format!("{}at 9s restart n3\n", {
         let mut script = list.document.run.get().script().clone();

@@ -9,7 +9,9 @@ use dynamo_session::course::slide::{Slide, kind};
 use dynamo_session::course::study::{Reader, Study};
 use dynamo_session::course::task::Practice;
 use dynamo_session::files::opening;
-use dynamo_session::session::{Action, Author, Branching, Navigate, Playback, Presenting, Session};
+use dynamo_session::session::{
+    Action, Author, Branching, Navigate, Presenting, Session, Transport,
+};
 use dynamo_session::shown::cover;
 use dynamo_session::trace::order::Way;
 use dynamo_sim::history::Place;
@@ -65,7 +67,7 @@ fn reading(study: &Study, step: usize) -> Session {
 fn walk(start: &Session, presenter: Presenter) -> Vec<Session> {
     let first = start.reduce(Presenting::Begin(presenter));
     let next =
-        |it: &Session| it.has_step(Way::Forward).then(|| after(it, Playback::Page(Way::Forward)));
+        |it: &Session| it.has_step(Way::Forward).then(|| after(it, Transport::Page(Way::Forward)));
     let all: Vec<_> = std::iter::successors(Some(first), next).take(100).collect();
     assert!(all.len() < 100, "no end");
     all
@@ -152,7 +154,7 @@ fn every_lesson_asks_before_it_answers_in_both_directions_and_changes_no_result(
                 assert_eq!(is_run, pair[1].playhead() > pair[0].playhead(), "{at}");
                 answers += 1;
             }
-            let back = pair[1].reduce(Playback::Page(Way::Back));
+            let back = pair[1].reduce(Transport::Page(Way::Back));
             assert_eq!((slide(&back), back.playhead()), (before, pair[0].playhead()), "{at}");
             for it in [pair[1].clone(), pair[1].reduce(Presenting::End)] {
                 assert_eq!(it.results(&study), start.results(&study), "{at}");
@@ -178,7 +180,7 @@ fn a_student_is_shown_no_answer_of_an_open_task() {
         // A link can name any step, and from there the clicker goes back, too.
         let mut all = walk(&reading(&study, study.lesson.steps.len()), Presenter::Student);
         while let Some(last) = all.last().filter(|it| it.has_step(Way::Back)) {
-            all.push(last.reduce(Playback::Page(Way::Back)));
+            all.push(last.reduce(Transport::Page(Way::Back)));
         }
         let open: Vec<_> = forward.iter().chain(&all).filter(|it| is_graded(&slide(it))).collect();
         assert!(open.len() > usize::from(exercise.is_some()), "{}", study.id);
@@ -283,7 +285,7 @@ fn every_key_solves_its_exercises_and_every_question_has_its_picture_and_ends_it
 fn home_returns_to_the_first_slide() {
     let slides = walk(&reading(&own(), 0), Presenter::Teacher);
     for slide in &slides {
-        let home = slide.reduce(Playback::Rewind);
+        let home = slide.reduce(Transport::Rewind);
         assert_eq!((home.slide(), home.playhead()), (slides[0].slide(), slides[0].playhead()));
     }
 }

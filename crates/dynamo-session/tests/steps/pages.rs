@@ -5,7 +5,7 @@ use dynamo_session::course::handout::Handout;
 use dynamo_session::course::lecture::Presenter;
 use dynamo_session::course::predicted::Predicted;
 use dynamo_session::course::study::{Reader, Study};
-use dynamo_session::session::{Action, Clock, Navigate, Playback, Presenting, Session};
+use dynamo_session::session::{Action, Clock, Navigate, Presenting, Session, Transport};
 use dynamo_session::shown::cover;
 use dynamo_session::trace::order::Way;
 use dynamo_sim::{Moment, Time};
@@ -81,14 +81,14 @@ fn generated_steps_play_in_one_go_and_stop_before_the_prediction() {
     }
     steps.dedup();
     assert_eq!(steps, [0, 1, 2, 3]);
-    let playing = start.reduce(Playback::Toggle);
+    let playing = start.reduce(Transport::Toggle);
     for asked in [
         session,
         read(&start, Reader::GoesOn),
-        after(&start, Playback::Toggle),
-        playing.reduce(Playback::Page(Way::Forward)),
-        playing.reduce(Playback::Advance(Way::Forward)),
-        playing.reduce(Playback::Seek(Moment::at(Time(5_000_000)))),
+        after(&start, Transport::Toggle),
+        playing.reduce(Transport::Page(Way::Forward)),
+        playing.reduce(Transport::Advance(Way::Forward)),
+        playing.reduce(Transport::Seek(Moment::at(Time(5_000_000)))),
     ] {
         assert_eq!((step(&asked), asked.playhead()), (3, study(HOMEWORK).begins(3)));
         assert!(asked.awaits_prediction() && !asked.player.is_playing());
@@ -108,7 +108,7 @@ fn the_last_generated_steps_play_after_the_exercise_and_results_keep_their_numbe
     assert!(review.is_text_only());
     let mut session = review;
     for expected in [4, 3, 0] {
-        session = after(&session, Playback::Page(Way::Back));
+        session = after(&session, Transport::Page(Way::Back));
         assert_eq!(step(&session), expected);
     }
     assert_eq!(session.playhead(), at(HOMEWORK, 0).playhead());
@@ -122,9 +122,9 @@ fn a_link_opens_its_own_step_at_rest_and_the_time_bar_moves_among_generated_ones
         assert_eq!((step(&session), session.playhead()), (index, homework.begins(index)));
         assert!(!session.player.is_playing());
     }
-    let late = at(HOMEWORK, 0).reduce(Playback::Seek(homework.ends(2)));
+    let late = at(HOMEWORK, 0).reduce(Transport::Seek(homework.ends(2)));
     assert_eq!(step(&late), 2);
-    assert_eq!(step(&late.reduce(Playback::Rewind)), 0);
+    assert_eq!(step(&late.reduce(Transport::Rewind)), 0);
     assert_eq!(step(&read(&late, Reader::Continues)), 3);
 }
 
@@ -135,7 +135,7 @@ fn the_clicker_and_a_handout_have_every_step() {
         start.reduce(Presenting::Begin(Presenter::Teacher)).reduce(Presenting::ShowAnswers);
     let mut steps = Vec::new();
     while slide.has_step(Way::Forward) {
-        slide = after(&slide, Playback::Page(Way::Forward));
+        slide = after(&slide, Transport::Page(Way::Forward));
         steps.push(step(&slide));
     }
     steps.dedup();

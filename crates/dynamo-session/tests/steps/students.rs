@@ -3,10 +3,10 @@
 use dynamo_session::commands::merkle::MerkleStep::{self, AddKeys, Compare, MissWrite};
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::course::outline::StepRole;
-use dynamo_session::selection::tool::Tool;
 use dynamo_session::selection::topic::Topic;
-use dynamo_session::session::{Action, Author, Playback, Select, Session, UserInput};
+use dynamo_session::session::{Action, Author, Select, Session, Transport, UserInput};
 use dynamo_session::shown::{exercise, rings};
+use dynamo_session::tool::Tool;
 use dynamo_session::{address, files};
 
 use crate::integration::driver::{after, caption, labels, view};
@@ -23,11 +23,11 @@ fn each_listed_step_has_the_key_of_the_students_page() {
     let mut student = Session::default().reduce(files::opening(&markdown).expect("a lesson"));
     let mut author = author.reduce(Select::Tool(Some(Tool::Steps)));
     for step in 0..labels(&author).len() {
-        author = author.reduce(Playback::GoTo(step));
+        author = author.reduce(Transport::GoTo(step));
         student = student.reduce(Action::Read(dynamo_session::course::study::Reader::Turns(step)));
         assert_eq!(author.selection.focus, student.selection.focus, "step {step}");
     }
-    let dropped = author.reduce(Playback::GoTo(1));
+    let dropped = author.reduce(Transport::GoTo(1));
     assert_eq!(caption(&dropped), "c1’s next write from n1 to n3 will be dropped.");
 }
 
@@ -35,7 +35,7 @@ fn each_listed_step_has_the_key_of_the_students_page() {
 fn a_write_that_is_missed_after_the_last_step_of_a_repair_stays_missed() {
     let repaired = merkle(&Session::default(), &[AddKeys, MissWrite, Compare]);
     let last = labels(&repaired).len() - 1;
-    let selected = repaired.reduce(Playback::GoTo(0)).reduce(Playback::GoTo(last));
+    let selected = repaired.reduce(Transport::GoTo(0)).reduce(Transport::GoTo(last));
     for session in [selected.reduce(Author::AddSteps(Some(last))), selected] {
         let missed = merkle(&session, &[MissWrite]);
         assert_eq!(missed.document.run.index().steps.repairs().len(), 1);
@@ -69,7 +69,7 @@ fn merkle_is_a_mode_in_links_scripts_and_lessons() {
     let script = "setup textbook\n# [step mode=merkle] Trees\nput pet dog";
     let lesson = "# T\n```dynamo\nsetup textbook\n```\n## One\n```dynamo-view\nmode merkle\n```\n";
     let open = |text| Session::default().reduce(files::opening(text).expect(text));
-    for session in [linked, open(script).reduce(Playback::GoTo(0)), open(lesson)] {
+    for session in [linked, open(script).reduce(Transport::GoTo(0)), open(lesson)] {
         assert_eq!(session.selection.topic(), Topic::Merkle);
     }
 }

@@ -1,6 +1,6 @@
 //! An early press in the tour skips the motion, and nothing else.
 
-use dynamo_session::session::{Jump, Playback, Session, Touring};
+use dynamo_session::session::{Jump, Session, Touring, Transport};
 use dynamo_session::tour::chapter::Chapter;
 use dynamo_session::trace::order::Way;
 
@@ -30,7 +30,7 @@ fn the_opening_put_and_a_clicker_take_a_whole_step_with_each_press() {
     let (mut quick, mut patient) = (opening.clone(), opening.reduce(Jump::ToResult));
     assert_eq!(script(&opening.reduce(Touring::Next)), script(&patient.reduce(Touring::Next)));
     for _ in 0..3 {
-        quick = quick.reduce(Playback::Page(Way::Forward));
+        quick = quick.reduce(Transport::Page(Way::Forward));
         patient = after(&patient, Touring::Next);
         assert_eq!(script(&quick), script(&patient));
     }

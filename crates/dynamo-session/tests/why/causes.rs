@@ -10,7 +10,7 @@ use dynamo_explain::walkthrough::Part;
 use dynamo_session::commands::what_if::WhatIf;
 use dynamo_session::commands::what_if::choices::{Choice, menu};
 use dynamo_session::selection::why::{self, Answer};
-use dynamo_session::session::{Explain, Playback, Replaying, Select, Session};
+use dynamo_session::session::{Explain, Replaying, Select, Session, Transport};
 use dynamo_session::shown::health::Report;
 use dynamo_session::shown::replay::Comparison;
 use dynamo_session::shown::ring_data::{Frame, RingData};
@@ -25,7 +25,7 @@ use crate::integration::status::summary;
 /// A textbook cluster at the end of its script. ` / ` separates lines.
 fn played(lines: &str) -> Session {
     let session = opened(&format!("setup textbook {}", lines.replace("/ ", "\n")));
-    session.reduce(Playback::Seek(Moment::end_of(session.document.run.horizon())))
+    session.reduce(Transport::Seek(Moment::end_of(session.document.run.horizon())))
 }
 
 /// "Why?" for the last request of a script.
@@ -294,7 +294,7 @@ fn nothing_after_the_quorum_is_a_cause() {
     assert_eq!(asked.remark().as_deref(), Some("The coordinator n2 was slow."));
     let steps = asked.session.document.run.index().steps.all();
     let get = steps.iter().rposition(|step| !step.commands.is_empty()).expect("the get");
-    let at_result = asked.session.reduce(Playback::GoTo(get));
+    let at_result = asked.session.reduce(Transport::GoTo(get));
     assert_eq!(caption(&at_result), "c1 gets A late: its coordinator n2 is slow.");
     let parts = asked.answer.steps().iter().flat_map(|step| &step.lines).flat_map(|line| &line.0);
     for part in parts {

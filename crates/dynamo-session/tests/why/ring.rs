@@ -8,7 +8,7 @@ use dynamo_analysis::pick::Pick;
 use dynamo_core::RequestId;
 use dynamo_core::id::Subject;
 use dynamo_scene::shape::{Item, Touch};
-use dynamo_session::session::{Explain, Playback, Select, Session};
+use dynamo_session::session::{Explain, Select, Session, Transport};
 use dynamo_session::shown::ring_data::RingData;
 use dynamo_sim::{Moment, Time};
 
@@ -58,7 +58,7 @@ fn assert_draws_only(session: &Session, request: RequestId) {
 
 #[test]
 fn under_traffic_each_step_draws_only_its_request() {
-    let session = opened(TRAFFIC).reduce(Playback::Seek(Moment::at(Time(600_000))));
+    let session = opened(TRAFFIC).reduce(Transport::Seek(Moment::at(Time(600_000))));
     let now = view(&session);
     let ended = now.requests.values().filter(|request| !request.replicas.is_empty());
     let results = ended.filter_map(|request| Some(request.ended.as_ref()?.2));

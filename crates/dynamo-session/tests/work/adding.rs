@@ -3,12 +3,12 @@
 use dynamo_core::wire;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::course::predicted::Predicted;
-use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{
-    Action, Author, Branching, Navigate, Playback, Select, Session, UserInput,
+    Action, Author, Branching, Navigate, Select, Session, Transport, UserInput,
 };
 use dynamo_session::storage::library::{Scope, Storage};
 use dynamo_session::storage::workspace::Arrival;
+use dynamo_session::tool::Tool;
 use dynamo_sim::Setup;
 use dynamo_sim::history::Place;
 
@@ -45,7 +45,7 @@ fn the_other_branches_stay_as_they_are() {
     let places = [Place::Trunk, Place::Branch(0)];
     for (edited, other) in places.into_iter().zip(places.into_iter().rev()) {
         let mut tab = week();
-        tab.act(Playback::GoTo(3)).command("crash n5");
+        tab.act(Transport::GoTo(3)).command("crash n5");
         let before = script(&tab.act(Branching::Switch(other)).session);
         add_after(tab.act(Branching::Switch(edited)), 1).command("c1 get ledger");
         let document = tab

@@ -5,7 +5,7 @@ use dynamo_session::address;
 use dynamo_session::course::progress::lessons;
 use dynamo_session::course::results::Results;
 use dynamo_session::course::study::Reader;
-use dynamo_session::session::{Action, Author, Jump, Playback};
+use dynamo_session::session::{Action, Author, Jump, Transport};
 use dynamo_session::storage::homework::Note;
 use dynamo_session::storage::workspace::Arrival;
 use dynamo_sim::history::Place;
@@ -63,7 +63,7 @@ fn an_attempt_returns_with_its_exercise_and_is_no_document() {
     let mut idle = tab.another();
     idle.follow(MERGE);
     let attempt = script(&tab.command("crash n5").command(GET).session);
-    idle.act(Playback::Pause);
+    idle.act(Transport::Pause);
     assert_eq!(script(&tab.reload(Arrival::Reload).session), attempt);
     assert_eq!(script(&tab.another().follow(MERGE).session), attempt);
     tab.act(Action::Read(Reader::Turns(3))).act(Action::Read(Reader::Turns(4)));
@@ -137,9 +137,9 @@ fn moving_the_playhead_of_an_older_tab_writes_nothing() {
         let end = older.session.playhead();
         older.another().follow(MERGE).command("crash n5");
         let newer = older.storage.shared();
-        older.act(Playback::Rewind).act(Playback::Toggle).act(Playback::Pause);
+        older.act(Transport::Rewind).act(Transport::Toggle).act(Transport::Pause);
         assert_eq!(older.storage.shared(), newer);
-        assert_eq!(older.act(Playback::Seek(end)).storage.shared(), newer);
+        assert_eq!(older.act(Transport::Seek(end)).storage.shared(), newer);
     }
 }
 

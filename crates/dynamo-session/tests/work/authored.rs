@@ -4,9 +4,9 @@ use dynamo_core::Versioning;
 use dynamo_lab::risks::Risk;
 use dynamo_session::course::outline::{Choice, StepRole};
 use dynamo_session::files::{opened, opening};
-use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Action, Navigate, Session};
 use dynamo_session::storage::workspace::{Arrival, file};
+use dynamo_session::tool::Tool;
 use dynamo_sim::history::Saved;
 use dynamo_testkit::released::{sample, samples};
 

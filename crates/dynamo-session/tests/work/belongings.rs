@@ -3,7 +3,7 @@
 use dynamo_core::Key;
 use dynamo_explain::phrases::Names;
 use dynamo_session::course::lecture::Presenter;
-use dynamo_session::session::{Action, Jump, Navigate, Playback, Presenting, Session};
+use dynamo_session::session::{Action, Jump, Navigate, Presenting, Session, Transport};
 use dynamo_session::storage::workspace::Arrival;
 
 use super::browser::Tab;
@@ -58,7 +58,7 @@ fn a_copy_of_figure_3_keeps_its_labels_after_another_value() {
 fn the_copy_of_a_slide_has_the_names_of_the_slide() {
     let mut tab = Tab::first();
     tab.follow(FIGURE_3).title("Week 5").act(Presenting::Begin(Presenter::Teacher));
-    tab.act(Playback::GoTo(0)).act(Presenting::LeaveSlide);
+    tab.act(Transport::GoTo(0)).act(Presenting::LeaveSlide);
     assert!(tab.session.is_slide_copy());
     assert_eq!(names(&tab.session), "D1");
     assert_eq!(names(&tab.command("crash n2").reload(Arrival::Reload).session), "D1");
@@ -91,7 +91,7 @@ fn only_another_document_resets_the_request_form() {
     let id = only_id(tab.command(PUT));
     let first = tab.session.visit();
     tab.act(Navigate::NewCluster(7)).command(PUT).command("c1 get basket");
-    tab.act(Playback::GoTo(0)).command("crash n5").act(Action::Undo);
+    tab.act(Transport::GoTo(0)).command("crash n5").act(Action::Undo);
     let script = tab.session.saved();
     tab.act(Navigate::Edit(Box::new(script)));
     assert_eq!(tab.session.visit(), first);

@@ -4,8 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use dynamo_session::course::outline::{Choice, StepRole};
 use dynamo_session::course::study::Study;
-use dynamo_session::selection::tool::Tool;
-use dynamo_session::session::{Action, Branching, Navigate, Playback, Select, Session};
+use dynamo_session::session::{Action, Branching, Navigate, Select, Session, Transport};
+use dynamo_session::tool::Tool;
 use dynamo_session::trace::order::Way;
 use dynamo_sim::Script;
 use dynamo_sim::history::{BranchTree, Place, Saved};
@@ -84,7 +84,7 @@ pub fn edit(
             session.reduce(command(["crash n3", "restart n3", "c2 get basket"][below(3)])),
             local(Effect::default()),
         ),
-        6 => (session.reduce(Playback::GoTo(step)).reduce(put), local(adding(&value, ""))),
+        6 => (session.reduce(Transport::GoTo(step)).reduce(put), local(adding(&value, ""))),
         7 | 8 => (
             session.with_outline(&|it| it.items[step].caption.clone_from(&text), false),
             adding(&text, &items[step].caption),

@@ -2,8 +2,8 @@
 
 use dynamo_analysis::pick::Pick;
 use dynamo_session::address;
-use dynamo_session::selection::tool::Tool;
-use dynamo_session::session::{Action, Layer, Merge, Navigate, Playback, Presenting, Select};
+use dynamo_session::session::{Action, Layer, Merge, Navigate, Presenting, Select, Transport};
+use dynamo_session::tool::Tool;
 use dynamo_session::trace::asked::request_named;
 
 use super::browser::Tab;
@@ -19,7 +19,7 @@ fn story() -> Tab {
 }
 
 fn open_copy(tab: &mut Tab) -> &mut Tab {
-    tab.act(Playback::GoTo(0)).act(PRESENT).act(Presenting::LeaveSlide)
+    tab.act(Transport::GoTo(0)).act(PRESENT).act(Presenting::LeaveSlide)
 }
 
 fn escape(tab: &mut Tab) -> &mut Tab {
@@ -34,7 +34,7 @@ fn is_stored(tab: &Tab, command: &str) -> bool {
 #[test]
 fn exit_returns_to_the_run_as_it_was() {
     for mut tab in [story(), week()] {
-        let before = tab.act(Playback::GoTo(1)).session.clone();
+        let before = tab.act(Transport::GoTo(1)).session.clone();
         let stored = tab.list().len();
         let after = &tab.act(PRESENT).act(NEXT).act(NEXT).act(Presenting::End).session;
         assert_eq!(after.handle(), before.handle());

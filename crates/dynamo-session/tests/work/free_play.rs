@@ -1,8 +1,8 @@
 //! No button replaces the run that the user is playing with by an older one.
 
 use dynamo_session::course::study::Reader;
-use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Action, Navigate, Select, Session, Touring};
+use dynamo_session::tool::Tool;
 
 use super::browser::Tab;
 use super::{EXAMPLE, PUT, titles};

@@ -4,11 +4,11 @@ use dynamo_session::commands::presets::Preset;
 use dynamo_session::course::lecture::Presenter;
 use dynamo_session::course::results::Results;
 use dynamo_session::course::study::{Reader, Study};
-use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{
-    Action, Author, Branching, Clock, Jump, Navigate, Playback, Presenting, Session, UserInput,
+    Action, Author, Branching, Clock, Jump, Navigate, Presenting, Session, Transport, UserInput,
 };
 use dynamo_session::shown::ring_data::{Frame, RingData};
+use dynamo_session::tool::Tool;
 use dynamo_session::trace::order::Way;
 use dynamo_session::{address, files};
 use dynamo_sim::history::Place;
@@ -17,7 +17,7 @@ use super::browser::Tab;
 use crate::integration::driver::{after, after_all, caption, labels, script};
 
 pub const PRESENT: Action = Action::Presenting(Presenting::Begin(Presenter::Teacher));
-pub const NEXT: Action = Action::Playback(Playback::Page(Way::Forward));
+pub const NEXT: Action = Action::Transport(Transport::Page(Way::Forward));
 pub const SOLUTION: [&str; 3] = ["heal", "c2 get ledger", "c2 put ledger \"rent, books, fuel\""];
 
 /// The editor with ten steps: the sixth is predicted, and the last four are an exercise.
@@ -55,7 +55,7 @@ fn every_slide_can_be_left_for_a_copy_and_resumed() {
                 true => session.reduce(action).reduce(Clock::Tick(300.0)),
                 false => after(session, action),
             });
-            let slide = tab.session.reduce(Playback::Pause);
+            let slide = tab.session.reduce(Transport::Pause);
             let (copy, now) = (tab.act(Presenting::LeaveSlide).session.clone(), slide.playhead());
             assert_eq!(copy.playhead(), now);
             assert_eq!(copy.document.run.events_at(now), slide.document.run.events_at(now));
@@ -84,7 +84,7 @@ fn the_editor_presents_from_the_selected_step_without_its_answer_and_is_returned
     for (selected, slide, is_answered) in
         [(2, 2, true), (5, 5, false), (7, 6, false), (9, 6, false)]
     {
-        let editor = tab.act(Playback::GoTo(selected)).session.clone();
+        let editor = tab.act(Transport::GoTo(selected)).session.clone();
         let shown = &tab.act(PRESENT).session;
         assert_eq!(shown.document.study().map(|study| study.step), Some(slide));
         assert_eq!(shown.slide().map(|slide| slide.is_answered), Some(is_answered));
@@ -132,7 +132,7 @@ fn a_solution_takes_a_press_for_each_step() {
     let mut slide = editor.reduce(PRESENT);
     for (step, sentences) in [(6, 1), (7, 1), (8, 2), (9, 3)] {
         slide = after(&slide, NEXT);
-        assert_eq!(caption(&slide), caption(&editor.reduce(Playback::GoTo(step))));
+        assert_eq!(caption(&slide), caption(&editor.reduce(Transport::GoTo(step))));
         assert_eq!(slide.slide().expect("a slide").solution.len(), sentences);
     }
     assert!(!slide.has_step(Way::Forward));
@@ -184,7 +184,7 @@ fn a_branch_at_any_step_leaves_the_original_byte_for_byte() {
     for step in [0, 1, 4, 7] {
         for action in presets.iter().cloned().chain([Action::InTurn(UserInput::AddKeys(3))]) {
             let branch =
-                original.reduce(Playback::GoTo(step)).reduce(action).reduce(Jump::ToResult);
+                original.reduce(Transport::GoTo(step)).reduce(action).reduce(Jump::ToResult);
             let branch = after_all(&branch, &["c1 get ledger"]);
             assert_eq!(branch.document.tree.branches().len(), 1, "{}", branch.text());
             assert_eq!(branch.document.tree.trunk(), original.document.tree.trunk());
@@ -206,7 +206,7 @@ fn doing_a_later_step_early_is_a_branch_too() {
         .title("Week")
         .session
         .clone();
-    tab.act(Playback::GoTo(0)).command("crash n2");
+    tab.act(Transport::GoTo(0)).command("crash n2");
     assert_eq!(labels(&tab.session)[..3], ["put", "crash n2", "c1 get"]);
     assert_eq!(tab.session.document.tree.trunk(), original.document.tree.trunk());
 }
@@ -215,7 +215,7 @@ fn doing_a_later_step_early_is_a_branch_too() {
 fn an_answer_has_to_be_checked_only_while_its_step_has_another_result() {
     let original =
         week().session.with_outline(&|outline| outline.items[5].caption = "So.".into(), false);
-    let crashed = after_all(&original.reduce(Playback::GoTo(1)), &["crash n2"]);
+    let crashed = after_all(&original.reduce(Transport::GoTo(1)), &["crash n2"]);
     let strict =
         script(&original).replace("seed=1", "seed=1 mode=strict").parse().expect("a script");
     for edited in [
@@ -234,13 +234,13 @@ fn an_answer_has_to_be_checked_only_while_its_step_has_another_result() {
         assert_eq!(edited.reduce(Action::Undo).unchecked_answers(), []);
     }
     assert_eq!(crashed.reduce(Branching::Switch(Place::Trunk)).unchecked_answers(), []);
-    let harmless = after_all(&original.reduce(Playback::GoTo(0)), &["c1 get ledger"]);
+    let harmless = after_all(&original.reduce(Transport::GoTo(0)), &["c1 get ledger"]);
     assert_eq!(harmless.unchecked_answers(), []);
 }
 
 #[test]
 fn an_exported_partition_has_no_button() {
-    let session = week().session.reduce(Playback::GoTo(1));
+    let session = week().session.reduce(Transport::GoTo(1));
     let sight = RingData::of(&session, session.playhead());
     let heals = |items: Vec<dynamo_scene::shape::Item>| format!("{items:?}").contains("Heal");
     assert!(heals(sight.items(Frame::default())) && !heals(sight.exported()));
@@ -292,7 +292,7 @@ fn slides_are_numbered_up_to_their_end_and_name_a_branch() {
     numbers.dedup();
     assert_eq!(numbers[5..], ["6 of 7", "7 of 7", "7 of 7 · End"]);
 
-    tab.act(Playback::GoTo(0)).command("crash n5");
+    tab.act(Transport::GoTo(0)).command("crash n5");
     assert_eq!(tab.list()[0].entry.shown_branch().as_deref(), Some("crash n5"));
     assert_eq!(tab.another().present(&id).session.presentation.branch(), Some("crash n5"));
 }

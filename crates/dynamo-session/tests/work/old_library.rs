@@ -3,10 +3,10 @@
 
 use std::collections::BTreeMap;
 
-use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Action, Navigate, Select, Unstored};
 use dynamo_session::storage::library::{DocumentStatus, Scope, Storage, old_id};
 use dynamo_session::storage::workspace::Arrival;
+use dynamo_session::tool::Tool;
 
 use super::browser::{Fake, Tab};
 use super::{EXAMPLE, PUT, titles};

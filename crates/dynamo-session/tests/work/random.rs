@@ -9,7 +9,7 @@ use dynamo_lab::risks::Risk;
 use dynamo_session::course::lecture::Presenter;
 use dynamo_session::course::study::Reader;
 use dynamo_session::session::{
-    Action, Branching, Jump, Navigate, Playback, Presenting, Replaying, Session, Touring,
+    Action, Branching, Jump, Navigate, Presenting, Replaying, Session, Touring, Transport,
 };
 use dynamo_session::storage::library::{DocumentStatus, Listed};
 use dynamo_session::storage::workspace::Arrival;
@@ -45,7 +45,7 @@ fn demonstration(session: &Session, below: &mut dyn FnMut(usize) -> usize) -> Op
 fn lecture(tab: &mut Tab, below: &mut dyn FnMut(usize) -> usize) {
     for _ in 0..below(4) {
         if tab.session.is_lecture() {
-            tab.act(Playback::Page([Way::Forward, Way::Back][below(2)]));
+            tab.act(Transport::Page([Way::Forward, Way::Back][below(2)]));
         }
     }
     if tab.session.is_lecture() {
@@ -201,7 +201,7 @@ fn walk(seed: u64, choices: usize) {
             }
             (58 | 59, _) => _ = tab.act(Presenting::End),
             (60 | 61, _) if is_authored(&seen(&old)) && !old.document.is_lesson() => {
-                let new = &tab.act(Playback::Rewind).command("c2 get basket").session;
+                let new = &tab.act(Transport::Rewind).command("c2 get basket").session;
                 if new.document.place != Place::Trunk {
                     assert_eq!(new.document.tree.trunk(), old.document.tree.trunk());
                 }

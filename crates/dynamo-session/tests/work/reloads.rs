@@ -1,9 +1,9 @@
 //! A reload shows what was open, also where the address alone does not say it.
 
 use dynamo_session::course::study::Reader;
-use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Action, Navigate};
 use dynamo_session::storage::workspace::Arrival;
+use dynamo_session::tool::Tool;
 
 use super::browser::Tab;
 use super::lecture::week;

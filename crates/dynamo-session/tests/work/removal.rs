@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Action, Author, Navigate, Select, Unstored};
 use dynamo_session::storage::library::{DocumentStatus, Scope, Storage};
+use dynamo_session::tool::Tool;
 
 use super::browser::Tab;
 use super::lecture::week;

@@ -1,8 +1,8 @@
 //! A reload returns to the presented slide and to the tour's verdict, and a chapter continues.
 
-use dynamo_session::selection::tool::Tool;
-use dynamo_session::session::{Jump, Playback, Presenting, Select, Session, Touring};
+use dynamo_session::session::{Jump, Presenting, Select, Session, Touring, Transport};
 use dynamo_session::storage::workspace::Arrival;
+use dynamo_session::tool::Tool;
 use dynamo_session::tour::chapter::Chapter;
 
 use super::browser::Tab;
@@ -55,7 +55,7 @@ fn a_reload_returns_to_the_slide_of_the_open_run_or_lesson() {
     };
     for open in [untitled, titled, lesson] {
         let mut tab = open();
-        tab.act(Playback::Rewind).act(PRESENT).act(NEXT).act(NEXT);
+        tab.act(Transport::Rewind).act(PRESENT).act(NEXT).act(NEXT);
         let shown = slide(&tab);
         assert_eq!(slide(tab.reload(Arrival::Reload)), shown);
         assert!(!tab.act(Presenting::End).reload(Arrival::Reload).session.is_lecture());

@@ -4,7 +4,7 @@ use dynamo_core::wire;
 use dynamo_session::course::lecture::Presenter;
 use dynamo_session::document::unapplied::StepEdit;
 use dynamo_session::session::{
-    Action, Author, Branching, Jump, Navigate, Playback, Presenting, Session,
+    Action, Author, Branching, Jump, Navigate, Presenting, Session, Transport,
 };
 use dynamo_session::storage::library::{Scope, Storage};
 use dynamo_session::storage::workspace::Arrival;
@@ -127,7 +127,7 @@ fn it_follows_inserted_steps_and_an_edited_script() {
 #[test]
 fn a_branch_shares_the_edits_of_the_steps_that_it_inherits() {
     let mut tab = with_equal_steps();
-    tab.type_in_step(2, "shared").act(Playback::GoTo(0)).command("c1 get basket");
+    tab.type_in_step(2, "shared").act(Transport::GoTo(0)).command("c1 get basket");
     assert_eq!(tab.type_in_step(1, "own").kept_edits(), ["1 own", "3 shared"]);
     assert_eq!(tab.move_step(3, Way::Back).kept_edits(), ["1 own", "2 shared"]);
     tab.act(Branching::Rename(0, "Other".into()));

@@ -5,7 +5,7 @@ use dynamo_session::course::handout::Handout;
 use dynamo_session::course::lecture::Presenter;
 use dynamo_session::course::study::{Reader, Study};
 use dynamo_session::document::route::Route;
-use dynamo_session::session::{Action, Playback, Presenting, Session};
+use dynamo_session::session::{Action, Presenting, Session, Transport};
 use dynamo_session::storage::homework::{Homework, Setting};
 use dynamo_session::storage::library::Library;
 use dynamo_session::storage::workspace::Workspace;
@@ -60,7 +60,7 @@ fn a_link_withholds_its_answers_from_every_step_and_after_a_reload() {
     let practice = ["#practice=clocks:2", "#practice=quorum:1&salt=5", PRACTICE].map(following);
     for mut tab in [0, EXERCISE, REVIEW].map(student_at).into_iter().chain(practice) {
         assert!(!reaches_answer(tab.act(PRESENT)));
-        assert!(!reaches_answer(tab.act(Playback::Rewind)));
+        assert!(!reaches_answer(tab.act(Transport::Rewind)));
         assert!(!reaches_answer(tab.reload(Arrival::Reload).act(PRESENT)));
         assert!(!tab.session.results(&study(&tab)).has_work());
     }
@@ -90,7 +90,7 @@ fn an_author_and_a_built_in_lesson_get_every_answer_for_free() {
         assert!(reaches_answer(tab.act(Presenting::ShowAnswers)));
         assert!(!tab.session.results(&study(&tab)).has_work());
         // The address is now that of a student's link.
-        assert!(reaches_answer(tab.reload(Arrival::Reload).act(PRESENT).act(Playback::Rewind)));
+        assert!(reaches_answer(tab.reload(Arrival::Reload).act(PRESENT).act(Transport::Rewind)));
     }
 }
 

@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Select, Session};
 use dynamo_session::shown::Shown;
 use dynamo_session::store::HostCall;
+use dynamo_session::tool::Tool;
 use yew::prelude::*;
 
 use super::fit::is_exercise;

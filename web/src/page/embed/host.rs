@@ -5,7 +5,7 @@ use std::cell::RefCell;
 use dynamo_session::address::options;
 use dynamo_session::course::study::Reader;
 use dynamo_session::selection::topic::Topic;
-use dynamo_session::session::{Action, Playback, Select};
+use dynamo_session::session::{Action, Select, Transport};
 use dynamo_session::store::{HostCall, Message};
 use dynamo_sim::history::link::Link;
 use gloo_utils::{document, window};
@@ -72,7 +72,7 @@ fn set(
         // As in the address.
         let script = dispatch.session().document.run.get().script().clone();
         let link = Link::of(script, &format!("t={}", time.as_string()?)).ok()?;
-        link.bookmark.map(|bookmark| dispatch.dispatch_now(Playback::Seek(bookmark.moment)))
+        link.bookmark.map(|bookmark| dispatch.dispatch_now(Transport::Seek(bookmark.moment)))
     });
     follow("mode", "a name such as \"keys\"", &|name| {
         let name = name.as_string()?;
@@ -91,7 +91,7 @@ fn set(
 
 fn set_playing(dispatch: &Dispatch, play: bool) {
     if play != dispatch.session().player.is_playing() {
-        dispatch.dispatch_now(Playback::Toggle);
+        dispatch.dispatch_now(Transport::Toggle);
     }
 }
 

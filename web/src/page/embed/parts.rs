@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use dynamo_session::selection::panel::Panel;
-use dynamo_session::session::{Action, Playback, Session};
+use dynamo_session::session::{Action, Session, Transport};
 use yew::prelude::*;
 
 use super::actions::{quiet_button, reset};
@@ -124,7 +124,7 @@ impl Drawing<'_> {
                 if self.are_notes_below_ring() { { self.notes() } }
                 <Anchored>
                     if self.layout.is_inviting {
-                        { tag::button("button is-main invitation", "Watch this run", self.dispatch.callback::<MouseEvent>(Playback::Toggle)) }
+                        { tag::button("button is-main invitation", "Watch this run", self.dispatch.callback::<MouseEvent>(Transport::Toggle)) }
                     }
                 </Anchored>
             </>

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use dynamo_session::host::figure::ScriptError;
 use dynamo_session::host::queue::Queue;
 use dynamo_session::host::{self, Reported};
-use dynamo_session::session::{Jump, Playback};
+use dynamo_session::session::{Jump, Transport};
 use dynamo_session::store::{HostCall, Message, QueueStep, Reply};
 use gloo_timers::callback::Timeout;
 use js_sys::Array;
@@ -137,7 +137,7 @@ impl Remote {
         if self.is_moving() {
             self.is_interrupted.set(true);
             self.queue.borrow_mut().pause();
-            self.dispatch.dispatch_now(Playback::Pause);
+            self.dispatch.dispatch_now(Transport::Pause);
             self.embed.force_update();
         }
     }

@@ -1,9 +1,9 @@
 //! Decides what the page shows in a window of its own, and where. It needs no browser.
 
 use dynamo_analysis::overview::Tab;
-use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Layer, Session};
 use dynamo_session::shown::Shown;
+use dynamo_session::tool::Tool;
 
 use crate::page::regions::{Desk, Part, Regions, Room, Wanted};
 use crate::parts::enlarge::Size;

@@ -11,7 +11,7 @@ use dynamo_core::{Duration, Endpoint, Message, Shared, Store};
 use dynamo_explain::steps::label::record_label;
 use dynamo_explain::steps::purpose;
 use dynamo_session::commands::message_faults::is_changeable;
-use dynamo_session::session::{Action, Playback, UserInput};
+use dynamo_session::session::{Action, Transport, UserInput};
 use dynamo_session::shown::phrase::Phrase;
 use dynamo_session::shown::{Shown, log};
 use dynamo_session::trace::hold::{overtaking_get, release};
@@ -155,7 +155,7 @@ fn cause(shown: &Shown, dispatch: &Dispatch, cause: Option<EventId>) -> Html {
         if let Some(row) = shown.run.row_of(id) {
             let (dispatch, pick) = (dispatch.clone(), row.pick);
             let onclick =
-                Callback::from(move |_| dispatch.dispatch(Playback::Show(id, pick.clone())));
+                Callback::from(move |_| dispatch.dispatch(Transport::Show(id, pick.clone())));
             let words = match run.trace().message(id) {
                 Some((name, _)) => format!(
                     "{} from {}",

@@ -1,7 +1,7 @@
 //! A teacher's controls, which lead the dialog.
 
-use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Interruption, Origin, Session};
+use dynamo_session::tool::Tool;
 use yew::prelude::*;
 
 use crate::kit::tag;

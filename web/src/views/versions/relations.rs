@@ -3,7 +3,7 @@
 use dynamo_analysis::inspect::history::Version;
 use dynamo_analysis::pick::Pick;
 use dynamo_core::{Key, NodeId};
-use dynamo_session::session::{Playback, Select};
+use dynamo_session::session::{Select, Transport};
 use itertools::Itertools;
 use yew::prelude::*;
 
@@ -58,7 +58,7 @@ pub(crate) fn details(graph: &Graph<'_>, dispatch: &Dispatch, it: &Version) -> H
                 if let Some(birth) = it.births.first() {
                     { " " }
                     <button type="button" class="link" title="Go to its first write"
-                        onclick={dispatch.callback::<MouseEvent>(Playback::Show(birth.event, Some(Pick::Request(it.put))))}>{ time(birth.at) }</button>
+                        onclick={dispatch.callback::<MouseEvent>(Transport::Show(birth.event, Some(Pick::Request(it.put))))}>{ time(birth.at) }</button>
                 }
             </p>
             { for graph.relations(it).into_iter().map(|relation| html! { <p>{ relation }</p> }) }

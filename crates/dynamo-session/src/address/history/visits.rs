@@ -3,8 +3,8 @@
 use crate::address::location::Location;
 use crate::document::activity::Activity;
 use crate::document::route::Route;
-use crate::selection::tool::Tool;
 use crate::session::Session;
+use crate::tool::Tool;
 
 const FREE_PLAY: &str = "#free";
 /// Browsers keep about this many entries.

@@ -8,12 +8,12 @@ use dynamo_sim::script::{MAX_TEXT_BYTES, node};
 
 use super::Text;
 use crate::commands::what_if::WhatIf;
-use crate::selection::tool::Tool;
 use crate::selection::why::Side;
 use crate::session::layers::Enlarged;
 use crate::session::layers::explanation::Explanation;
 use crate::session::layers::question::QuestionName;
 use crate::session::{Layers, Session};
+use crate::tool::Tool;
 use crate::trace::asked::request_named;
 
 const TOOLS: [(&str, Tool); 8] = [

@@ -2,7 +2,7 @@
 
 use super::{Homework, Note};
 use crate::course::task::{letters, selected};
-use crate::session::{Playback, Session, Stored};
+use crate::session::{Session, Stored, Transport};
 
 /// The step that was open at the last commit, and what was predicted in it.
 #[derive(PartialEq)]
@@ -49,7 +49,7 @@ impl Homework {
         let session = self.follow_prediction(session);
         match session.document.lesson() {
             Some(study) if was_open && study.prediction.is_some() && study.plays(study.step) => {
-                session.reduce(Playback::Seek(study.rest()))
+                session.reduce(Transport::Seek(study.rest()))
             }
             _ => session,
         }

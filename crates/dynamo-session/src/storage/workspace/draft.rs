@@ -2,9 +2,9 @@
 //! with an error cannot be applied and would otherwise go with the tab.
 
 use super::{Workspace, showing};
-use crate::selection::tool::Tool;
 use crate::session::{Select, Session};
 use crate::storage::library::{Revision, Scope, StoredDocument, Version, revision};
+use crate::tool::Tool;
 
 /// In the tab's storage: the revision that the draft began from, and its ID.
 pub(super) const DRAFT: &str = "opened-draft";

@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 use super::Workspace;
 use crate::course::lecture::{Position, Presenter};
 use crate::course::paging::Phase;
-use crate::session::{Playback, Presenting, Session, Stored};
+use crate::session::{Presenting, Session, Stored, Transport};
 use crate::storage::library::Scope;
 
 /// In the tab's storage: a [`PresentedSlide`].
@@ -82,7 +82,7 @@ impl Workspace {
             return presented;
         }
         match slide.place {
-            SlidePlace::InRun(moment) => presented.reduce(Playback::Seek(moment)),
+            SlidePlace::InRun(moment) => presented.reduce(Transport::Seek(moment)),
             SlidePlace::InLesson { position, is_revealed } => {
                 let phase = if is_revealed { Phase::End } else { Phase::Start };
                 presented.reduce(Presenting::OpenSlide(position, phase))

@@ -3,9 +3,9 @@
 
 use super::{Arrival, Workspace};
 use crate::course::study::Reader;
-use crate::selection::tool::Tool;
 use crate::session::{Action, Navigate, Select, Session};
 use crate::storage::library::Scope;
+use crate::tool::Tool;
 
 /// In the tab's storage: the step of the trial that was open when the page closed, and the hash of
 /// its address.
