@@ -86,7 +86,7 @@ pub(crate) fn App() -> Html {
         <ContextProvider<Dispatch> context={dispatch}>
             if let Some(question) = question { <EarlierWork {question} can_leave={form == Form::Page} /> }
             <ContextProvider<Lock> context={lock}>{ body }</ContextProvider<Lock>>
-            if form == Form::Paper { <Notices notice={session.notice.clone()} /> }
+            if form == Form::Paper { <Notices notice={session.notice().cloned()} /> }
             { narration }
         </ContextProvider<Dispatch>>
     }

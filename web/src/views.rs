@@ -99,7 +99,7 @@ pub(crate) fn Views(props: &ViewsProps) -> Html {
     // What free play adds to a view could answer a question of a lesson that was put aside, and an
     // author has to see what students will.
     let session = dispatch.session();
-    let is_authoring = session.selection.tool == Some(Tool::Steps);
+    let is_authoring = session.overlays.tool() == Some(Tool::Steps);
     let is_free = *has_modes && session.offers().extras && !is_authoring;
     let body = match (selected, shown.report.clone()) {
         (Tab::Replicas, _) => replicas::replicas(&shown),

@@ -5,7 +5,7 @@ use dynamo_analysis::pick::Pick;
 use dynamo_core::{ClientId, NodeId};
 use dynamo_scene::shape::Touch;
 use dynamo_session::commands::forms::{OperationForm, Verb};
-use dynamo_session::selection::panel::Panel;
+use dynamo_session::overlays::Panel;
 use dynamo_session::selection::topic::Topic;
 use dynamo_session::session::{Select, Session};
 use dynamo_session::shown::Shown;

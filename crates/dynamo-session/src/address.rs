@@ -15,8 +15,9 @@ use options::Screen;
 
 use crate::course::study::Study;
 use crate::document::route::{Route, part};
+use crate::overlays::{Layer, Layers};
 use crate::selection::step_view::StepView;
-use crate::session::{Action, Layer, Layers, Navigate, Select, Session, Touring};
+use crate::session::{Action, Navigate, Select, Session, Touring};
 use crate::words::link_not_opened;
 use crate::{files, words};
 
@@ -86,7 +87,11 @@ pub fn looking_up(route: Route, new_seed: fn() -> u32) -> Option<Action> {
 /// The address of the open lesson at its step, or of the shown run: the part after the `#`.
 pub fn fragment(session: &Session) -> Result<String, String> {
     // In a lesson, an explanation or a replay would answer its questions.
-    fragment_with(session, session.document.shared_lesson().is_none(), session.usual_period())
+    fragment_with(
+        session,
+        session.document.shared_lesson().is_none(),
+        session.document.activity.default_period(),
+    )
 }
 
 /// The same for an embed, which opens neither an explanation nor a replay.

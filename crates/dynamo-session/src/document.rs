@@ -7,14 +7,11 @@ mod comparison;
 mod difference;
 mod edit;
 pub(crate) mod file;
-pub(super) mod history;
 pub(crate) mod labels;
 mod order;
-pub mod player;
 mod postponing;
 pub(crate) mod reading;
 pub(crate) mod rearrange;
-pub(super) mod reminders;
 pub mod replay;
 pub(crate) mod revision;
 pub mod route;
@@ -26,19 +23,20 @@ pub mod unapplied;
 use std::ops::Deref;
 use std::rc::Rc;
 
-use dynamo_sim::Time;
 use dynamo_sim::history::{BranchTree, Place};
+use dynamo_sim::{Command, Time};
 
 use crate::commands::what_if::WhatIf;
 use crate::course::exercise::Exercise;
+use crate::course::outline::Outline;
 use crate::course::study::Study;
 use crate::document::activity::Activity;
-use crate::selection::why::Side;
 use crate::trace::shared::{SharedRun, WORK_BEFORE_SHOWING};
 pub(crate) use comparison::Comparison;
+pub use comparison::Side;
 pub(crate) use edit::Edit;
 use labels::Labelling;
-use shelved::Shelved;
+pub(crate) use shelved::Shelved;
 use step_ids::StepIds;
 use unapplied::Unapplied;
 
@@ -194,6 +192,21 @@ impl Document {
         &mut self.0.identity
     }
 
+    /// The commands of the step with this index.
+    pub fn step_commands(&self, index: usize) -> Vec<Command> {
+        crate::trace::order::commands(&self.run, index)
+    }
+
+    /// The steps of the shown run with their notes.
+    pub fn outline(&self) -> Outline {
+        Outline::of(&self.run, self.activity.base_arrangement())
+    }
+
+    /// The lesson that the shown run makes, as Markdown.
+    pub fn markdown(&self) -> String {
+        self.outline().markdown(&self.run)
+    }
+
     /// The title of the run. On a branch of somebody else's run, it says that the run was changed.
     pub fn title(&self) -> Option<String> {
         let title = self.tree.trunk().title().filter(|it| !it.is_empty())?;
@@ -250,6 +263,23 @@ impl Document {
     /// The open lesson if it exists only as text, which must not be lost on a branch either.
     pub fn custom_lesson(&self) -> Option<&Study> {
         self.followed_lesson().filter(|study| study.text.is_some())
+    }
+
+    /// Whether an author is trying their lesson. The results are then not stored.
+    pub fn is_trial(&self) -> bool {
+        self.identity.trial_of.is_some() && self.study().is_some()
+    }
+
+    /// Whether the open lesson is the user's own.
+    pub(crate) fn has_lesson_source(&self) -> bool {
+        self.identity.is_work || self.identity.has_source || self.is_trial()
+    }
+
+    /// Whether the open lesson is somebody else's, from a link or an HTML file. Every practice set
+    /// counts, because one that a student starts is handed in with the code of an assigned one.
+    pub(crate) fn is_assignment(&self) -> bool {
+        let Some(study) = self.study() else { return false };
+        study.practice.is_some() || (study.text.is_some() && !self.has_lesson_source())
     }
 
     /// The lesson that a link opens in place of the run.

@@ -113,16 +113,24 @@ pub mod course;
 pub mod document;
 pub mod files;
 pub mod host;
+mod input;
 pub mod merge;
+mod navigation;
+pub mod notices;
+pub mod overlays;
+pub mod playback;
 pub mod selection;
 pub mod session;
 pub mod shown;
 pub mod status;
 pub mod storage;
 pub mod store;
+pub mod teaching;
 pub mod tool;
 pub mod tour;
+mod touring;
 pub mod trace;
+mod viewing;
 pub mod words;
 
 #[cfg(test)]

@@ -1,208 +1,111 @@
-//! The state of the page, grouped by how long it lives. `session/action.rs` lists the subjects of
-//! actions, and each subject has its file in `session/`.
+//! The reducer. It hands each action to the owner of its state, and has the code that needs several
+//! owners. `session/action.rs` lists the subjects of actions, and `session/queries.rs` has what the
+//! page reads.
 
 mod action;
-mod activity;
-mod adding;
-mod answers;
-mod attempt;
 mod authoring;
-mod branches;
-mod commands;
-mod edit;
-mod history;
 mod hosting;
 mod input;
-mod interruption;
-mod jump;
-pub(crate) mod layers;
-mod lecture;
-mod lesson;
-mod loading;
-mod merge;
-mod modes;
-mod offer_search;
-mod offers;
-mod open;
-mod period;
-mod pictured;
-mod plans;
-mod playback;
-mod presentation;
-mod preview;
-mod race;
-mod recovery;
-mod rehearsal;
-mod replay;
-mod select;
+mod layers;
+mod navigate;
+mod queries;
+mod sharing;
 mod stored;
-mod tour;
-mod turns;
-mod unstored;
-mod why;
-mod withholding;
+mod transport;
 
 use std::ops::Deref;
-use std::rc::Rc;
 
-use dynamo_analysis::overview::Mode;
-use dynamo_sim::trace::EventId;
-use dynamo_sim::{Moment, View};
-
-use crate::commands::forms::PutOptions;
-use crate::course::gradebook::Gradebook;
-use crate::document::history::Trail;
-use crate::document::player::{Player, Preferences, Speed};
-use crate::document::reminders::Reminders;
-use crate::document::replay::OpenReplay;
-use crate::document::{Document, Edit, Handle};
-use crate::selection::Selection;
-use crate::tour::prediction::Guess;
-use crate::trace::refusal::Refusal;
-use crate::trace::{preparation, problems};
 pub use action::Action;
 use action::Interrupts;
 pub use authoring::Author;
-pub use branches::Branching;
+use dynamo_sim::history::{Bookmark, Saved};
+use dynamo_sim::{Script, Setup, Time};
 pub use hosting::Hosting;
-pub use input::UserInput;
-pub use jump::Jump;
-pub use layers::Layer;
-pub(crate) use layers::Layers;
-pub use merge::Merge;
-pub use offer_search::OfferSearch;
-pub use offers::Offers;
-pub use open::Navigate;
-pub use playback::{Clock, Transport};
-use presentation::Presentation;
-pub use presentation::{Interruption, Origin, Presenting};
-pub use replay::Replaying;
-pub(crate) use replay::VALUES_STAY;
-pub use select::Select;
+pub use input::Merge;
+pub use navigate::Navigate;
 pub use stored::Stored;
-pub use tour::Touring;
-pub(crate) use turns::NextTurn;
-pub use unstored::Unstored;
-pub use why::Explain;
+pub use transport::{Clock, Transport};
 
-/// The state of the page. Successive states share the parts that an action leaves unchanged.
+use crate::commands::forms::PutOptions;
+use crate::document::Document;
+use crate::document::activity::Activity;
+use crate::document::file::fresh;
+pub use crate::input::UserInput;
+pub use crate::input::branching::Branching;
+pub use crate::input::replaying::Replaying;
+use crate::navigation::Navigation;
+use crate::notices::Notice;
+pub use crate::playback::Jump;
+use crate::playback::Playback;
+use crate::selection::Selection;
+pub use crate::teaching::Presenting;
+use crate::teaching::Teaching;
+use crate::tour::chapter::free_play;
+use crate::touring::Tour;
+pub use crate::touring::Touring;
+use crate::trace::preparation;
+use crate::trace::refusal::Refusal;
+pub use crate::viewing::explain::Explain;
+pub use crate::viewing::select::Select;
+use crate::viewing::{follow, merge_table};
+
+/// The state of the page. Other modules can only read it, so every change is an [`Action`].
 ///
-/// A snapshot, as for Undo or a lecture, has the document, the player's position and the selection.
-///
-/// Other modules can only read it, so every change is an [`Action`].
+/// Most of what they read is about the open run, so a session dereferences to its [`Playback`].
 #[derive(Clone, Debug, PartialEq)]
 pub struct Session {
-    parts: Parts,
-    user: User,
-    trail: Trail,
-    /// The document that is under "Add steps".
-    adding_to: Option<Handle>,
-    pending: Pending,
-}
-
-/// The parts of a session that it lends for reading.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Parts {
-    /// Undo leaves them alone, and the workspace stores them.
-    pub(crate) reminders: Reminders,
-    /// What is being presented.
-    pub presentation: Presentation,
-    /// What is open.
-    pub document: Rc<Document>,
-    /// The simulation time that is shown.
-    pub player: Player,
-    /// What the user is looking at.
-    pub selection: Rc<Selection>,
-    /// The last notice.
-    pub notice: Option<Notice>,
+    playback: Playback,
+    navigation: Navigation,
+    teaching: Teaching,
+    tour: Tour,
+    put_options: PutOptions,
+    /// Whether nothing leads to another branch, so that a new one is not worth a notice.
+    hides_branches: bool,
 }
 
 impl Deref for Session {
-    type Target = Parts;
+    type Target = Playback;
 
-    fn deref(&self) -> &Parts {
-        &self.parts
+    fn deref(&self) -> &Playback {
+        &self.playback
     }
 }
 
-/// What Undo leaves alone, and what another run does not replace.
-#[derive(Clone, Debug, Default, PartialEq)]
-struct User {
-    grades: Gradebook,
-    preferences: Preferences,
-    put_options: PutOptions,
-    /// Whether they have been told how to interrupt an action.
-    has_had_advice: bool,
-    /// Whether nothing leads to another branch, so that a new one is not worth a notice.
-    hides_branches: bool,
-    /// Whether free play, too, counts the requests of the whole run by default.
-    counts_whole_runs: bool,
-    /// Whether a learning platform has opened the page as a preview.
-    is_previewing: bool,
-    /// How many runs have been opened, and how many notices shown.
-    opened: u32,
-    notices: u32,
-    /// How often they have turned to another document. A new cluster or an edit is not another one.
-    visits: u32,
-}
-
-/// What is under way in the open run. Nothing restores it.
-#[derive(Clone, Debug, Default, PartialEq)]
-struct Pending {
-    loading: loading::Loading,
-    rest: Option<Rc<NextTurn>>,
-    has_advice: bool,
-    /// Whether the user's own command is playing. The steps that it passes leave the mode alone.
-    keeps_arrangement: bool,
-    race: Option<Rc<race::Race>>,
-    replay: Option<Rc<OpenReplay>>,
-    get_to_merge: Option<merge::GetToMerge>,
-    /// The moment that an embed shows until something plays.
-    poster: Option<Moment>,
-    /// The question that the playing step of the tour answers.
-    asked: Option<&'static str>,
-    /// The reader's answer before the last step of the tour.
-    guess: Option<Rc<Guess>>,
-    /// Whether a hit of the search has opened the chapter, and the reader has not acted since.
-    is_looked_up: bool,
-}
-
-/// A short message to the user.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Notice {
-    /// Tells apart two notices with the same text.
-    pub number: u32,
-    /// Whether it reports a failure.
-    pub is_error: bool,
-    /// Whether it is one short line, which leaves the caption in view.
-    pub is_brief: bool,
-    /// The text.
-    pub text: String,
-    /// The progress, if the notice is about work that dismissing it stops.
-    pub percent: Option<u64>,
-    /// What has not been stored, if the notice warns of that.
-    pub unstored: Option<Unstored>,
-}
-
-impl Notice {
-    pub(crate) fn of_progress(number: u32, has_waiting_command: bool, percent: u64) -> Notice {
-        let text = String::from(match has_waiting_command {
-            true => "Simulating your action… Others are disabled.",
-            false => "Simulating a large run…",
-        });
-        let percent = Some(percent);
-        Notice { number, is_error: false, is_brief: false, text, percent, unstored: None }
+impl Default for Session {
+    /// A healthy, empty cluster.
+    fn default() -> Self {
+        Session::new(free_play())
     }
 }
 
 impl Session {
+    /// Free play on an empty cluster with this setup.
+    pub fn new(setup: Setup) -> Self {
+        let Saved { tree, shown, .. } = fresh(setup);
+        let selection = Selection::opening(tree.trunk(), Bookmark::default(), None);
+        let document = Document::open(tree, shown, Time::ZERO, Activity::Own, 0);
+        Session {
+            playback: Playback::new(document, selection),
+            navigation: Navigation::default(),
+            teaching: Teaching::default(),
+            tour: Tour::default(),
+            put_options: PutOptions::default(),
+            hides_branches: false,
+        }
+    }
+
+    /// The script of a new document.
+    pub fn blank() -> Script {
+        fresh(free_play()).script()
+    }
+
     /// The state after an action. If that is refused, a notice says why.
     pub fn reduce(&self, action: impl Into<Action>) -> Session {
         let (next, _) = self.reduce_with_outcome(action.into());
         next
     }
 
-    /// The same for a caller that reports a refusal itself, such as a form.
+    /// The state after an action, for a caller that reports a refusal itself, such as a form.
     ///
     /// # Errors
     ///
@@ -210,6 +113,11 @@ impl Session {
     pub fn try_reduce(&self, action: impl Into<Action>) -> Result<Session, String> {
         let (next, outcome) = self.reduce_with_outcome(action.into());
         outcome.map(|()| next).map_err(|refusal| refusal.to_string())
+    }
+
+    /// The state after an initial action, which cannot be undone.
+    pub fn begun_by(&self, action: impl Into<Action>) -> Session {
+        self.reduce(action).reduce(Stored::ForgetUndo)
     }
 
     /// The reducer: the next state, and whether the action has applied.
@@ -223,17 +131,20 @@ impl Session {
         if action.is_control() {
             action = next.redirect_or_close_replay(action);
         }
-        let outcome = next.apply_or_roll_back(|next| next.apply(action));
+        let outcome = next.attempt(action);
         if preparation::is_interrupted() {
             return (self.clone(), Err(Refusal::Interrupted));
+        }
+        if next.navigation.replacements() != self.navigation.replacements() {
+            next.teaching.follow_opened(&next.playback.document);
         }
 
         if let Some(action) = retry_after_lecture
             && next.has_left_lecture(self)
         {
             // The lesson is put aside as its reader has left it, without the presented solution.
-            let mut ended = self.interrupted(Interrupts::Transport);
-            ended.end_lecture();
+            let mut ended = self.interrupted(Interrupts::Playback);
+            ended.teaching.end_lecture(&mut ended.playback, &mut ended.navigation);
             return ended.finish(self).reduce_with_outcome(action);
         }
         next = next.finish(self);
@@ -246,206 +157,55 @@ impl Session {
         (next, outcome)
     }
 
-    /// Every change begins with this copy.
+    /// The copy with which every change begins.
     fn interrupted(&self, interrupts: Interrupts) -> Session {
         let mut next = self.clone();
-        next.interrupt(interrupts);
+        if interrupts >= Interrupts::Search {
+            next.playback.set_search(None);
+        }
+        if interrupts == Interrupts::Playback {
+            next.playback.interrupt();
+        }
         next
     }
 
-    fn interrupt(&mut self, interrupts: Interrupts) {
-        if interrupts >= Interrupts::Search {
-            self.parts.player.set_search(None);
-        }
-        if interrupts == Interrupts::Transport {
-            self.interrupt_playback();
-        }
-    }
-
-    /// Ends what accompanies the playing action, before the playhead or the run changes.
-    fn interrupt_playback(&mut self) {
-        self.parts.player.catch_up();
-        self.pending.poster = None;
-        (self.pending.rest, self.pending.asked, self.pending.has_advice) = (None, None, false);
-    }
-
-    /// Every change ends here, where all that depends on the document and the playhead follows.
-    /// Each group of steps reads what the groups before it have settled.
-    fn finish(mut self, before: &Session) -> Session {
-        // Leaving "Add steps" gives the remaining commands, which changes the run and the playhead.
-        self.follow_adding();
-
-        // The end of a comparison changes which run is pictured.
-        self.follow_comparison(before);
-
-        // What the user looks at follows the run and the playhead.
-        self.follow_replay(before);
-        self.follow_step(before);
-        self.follow_listed_step(before);
-        self.follow_side(before);
-
-        // Reminders belong to a document's handle, which leaving a lesson's text may renew.
-        self.separate_lesson(before);
-        self.follow_reminders(before);
-
-        // The grade and the second run are for the moment that the action has led to. Loading comes
-        // after them, because it rewinds a playhead that is ahead of the simulation.
-        self.sync_comparison();
-        self.follow_interlude(before);
-        self.follow_lesson();
-        self.follow_loading(before);
-
-        // A get that has ended opens its merge, and so can change the mode. The next turn and the
-        // schedule look ahead from the final state.
-        self.follow_get_to_merge();
-        self.follow_rest();
-        self.follow_schedule();
-
-        // This notice comes last, so that no other replaces it.
-        self.report_limit(before);
-        self
-    }
-
-    /// Says once that the playhead has reached the last moment that can be played.
-    fn report_limit(&mut self, before: &Session) {
-        let was_at_limit = before.is_at_limit() && before.pictured_run() == self.pictured_run();
-        if self.is_at_limit() && !was_at_limit {
-            self.say(problems::run_ends(self.pictured_run()), true);
-        }
-    }
-
-    /// Applies a change completely, or reports why it fails and changes nothing.
-    fn attempt(&mut self, change: impl FnOnce(&mut Session) -> Result<(), Refusal>) {
-        _ = self.apply_or_roll_back(change);
-    }
-
-    /// The same, and returns that reason too.
-    fn apply_or_roll_back(
-        &mut self,
-        change: impl FnOnce(&mut Session) -> Result<(), Refusal>,
-    ) -> Result<(), Refusal> {
+    /// Applies an action completely, or else says why it fails and changes nothing.
+    fn attempt(&mut self, action: Action) -> Result<(), Refusal> {
         let before = self.clone();
-        let outcome = change(self);
+        let outcome = self.apply(action);
         if let Err(refusal) = &outcome {
             *self = before;
-            self.report(refusal);
+            self.playback.notices_mut().report(refusal);
         }
         outcome
     }
 
-    /// Says why a change was rejected. An interruption is no news, because its session is dropped.
-    fn report(&mut self, refusal: &Refusal) {
-        match refusal {
-            Refusal::Rejected(reason) => self.say(reason.clone(), true),
-            Refusal::Interrupted => {}
-        }
+    /// Whether something else has taken the place of the lesson that `before` presents.
+    fn has_left_lecture(&self, before: &Session) -> bool {
+        !self.is_lecture()
+            || self.document.is_lesson() != before.document.is_lesson()
+            || self.handle() != before.handle()
+    }
+
+    /// Every change ends here, where each owner follows what the ones before it have settled.
+    fn finish(mut self, before: &Session) -> Session {
+        let Session { playback, navigation, teaching, .. } = &mut self;
+        follow::follow_change(playback, &before.playback);
+        // This may renew the document's handle, to which an author's reminders belong.
+        navigation.separate_lesson(playback, (&before.playback, &before.navigation));
+        teaching.follow_change(playback, navigation, &before.playback);
+        // Loading rewinds a playhead that is ahead of the simulation, so the grade comes first.
+        playback.follow_loading(&before.playback);
+        // A get that has ended opens its merge, and so can change the mode.
+        merge_table::open_awaited_merge(playback);
+        playback.prepare_next(&before.playback);
+        self
     }
 
     /// The session with a notice of the store's progress, which is only for showing.
     pub fn with_notice(&self, notice: Notice) -> Session {
         let mut shown = self.clone();
-        shown.parts.notice = Some(notice);
+        shown.playback.notices_mut().set(Some(notice));
         shown
-    }
-
-    /// The chosen speed.
-    pub fn speed(&self) -> Speed {
-        self.user.preferences.speed
-    }
-
-    /// The mode of the stage.
-    pub fn mode(&self) -> Mode {
-        self.selection.mode
-    }
-
-    /// The current moment.
-    pub fn playhead(&self) -> Moment {
-        self.player.playhead()
-    }
-
-    /// Whether traffic without a set end is running.
-    pub fn is_live(&self) -> bool {
-        self.player.is_live(&self.document.run)
-    }
-
-    /// Whether a workload plays too quickly for single requests to be followed.
-    pub fn is_fast(&self) -> bool {
-        let is_loaded = || self.document.run.index().loads.at(self.playhead()).is_some();
-        self.player.is_playing() && self.player.rate().is_fast() && is_loaded()
-    }
-
-    /// The record whose caption is shown in place of the newest one: the one that is being read
-    /// during playback, or else the event that a step of the lesson or of the run has led to.
-    pub fn caption(&self) -> Option<EventId> {
-        if self.player.is_playing() {
-            return self.player.caption();
-        }
-        let now = self.playhead();
-        // The events of a lesson are those of its own run.
-        let lesson = self.document.lesson().filter(|_| self.pictured_variant().is_none());
-        let of_lesson = lesson.and_then(|it| it.event(now));
-        of_lesson.or_else(|| self.pictured_run().index().steps.paused(now))
-    }
-
-    /// The state of the cluster at the current moment.
-    fn view(&self) -> View {
-        self.document.run.get().view_at(self.playhead())
-    }
-
-    /// Applies an edit that is not expected to fail.
-    fn change(&mut self, edit: Edit) {
-        if matches!(edit, Edit::Annotate(_)) {
-            self.leave_text();
-        }
-        if let Err(refusal) = self.rewrite(|it| it.apply(edit)) {
-            self.report(&refusal);
-        }
-    }
-
-    /// Changes the document in a way that may replace a run. Event IDs are valid in one run only.
-    fn rewrite<T>(&mut self, change: impl FnOnce(&mut Document) -> T) -> T {
-        let old = self.document.run.clone();
-        let pictured = self.pictured_run().clone();
-        let result = change(self.document_mut());
-        if !self.pictured_run().is_same_run(&pictured) {
-            self.selection_mut().forget_events();
-        }
-        if !self.document.run.is_same_run(&old) {
-            self.pending.race = None;
-        }
-        result
-    }
-
-    fn document_mut(&mut self) -> &mut Document {
-        Rc::make_mut(&mut self.parts.document)
-    }
-
-    fn selection_mut(&mut self) -> &mut Selection {
-        Rc::make_mut(&mut self.parts.selection)
-    }
-
-    fn say(&mut self, text: String, is_error: bool) {
-        self.user.notices += 1;
-        self.parts.notice = Some(Notice {
-            number: self.user.notices,
-            is_error,
-            is_brief: false,
-            text,
-            percent: None,
-            unstored: None,
-        });
-    }
-
-    fn warn_of(&mut self, unstored: Unstored) {
-        self.say(unstored.warning().into(), true);
-        if let Some(notice) = &mut self.parts.notice {
-            notice.unstored = Some(unstored);
-        }
-    }
-
-    fn say_briefly(&mut self, text: String) {
-        self.say(text, false);
-        self.parts.notice =
-            self.parts.notice.take().map(|notice| Notice { is_brief: true, ..notice });
     }
 }

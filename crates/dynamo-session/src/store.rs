@@ -24,7 +24,8 @@ use own_work::{OwnWork, Underway};
 use waiting::Waiting;
 pub use work::{Remark, WorkChange};
 
-use crate::session::{Action, Clock, Notice, Session};
+use crate::notices::Notice;
+use crate::session::{Action, Clock, Session};
 use crate::storage::workspace::Workspace;
 use crate::trace::refusal::Refusal;
 

@@ -26,7 +26,7 @@ fn result(session: &Session) -> Ended {
 }
 
 fn error(session: &Session) -> &str {
-    &session.notice.as_ref().filter(|it| it.is_error).expect("an error").text
+    &session.notice().filter(|it| it.is_error).expect("an error").text
 }
 
 #[test]

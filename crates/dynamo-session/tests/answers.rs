@@ -154,7 +154,7 @@ fn a_quorum_with_required_primaries_is_always_called_sloppy() {
     for put in ["c1.1", "c1.2"] {
         assert_says(&explanation(&session, put), "Sloppy quorum");
     }
-    let suggestion = session.find_replay(&question(&session, "c1.1")).expect("a replay");
+    let suggestion = session.document.suggestion(&question(&session, "c1.1")).expect("a replay");
     assert_eq!(suggestion.clause, "the sloppy quorum had required no primaries");
 }
 

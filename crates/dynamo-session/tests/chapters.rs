@@ -33,9 +33,9 @@ fn follow(mut session: Session, chapter: Chapter) -> Vec<String> {
         assert_true(&session);
         told.push(format!("{}: {}", next.label, caption(&session)));
         assert!(
-            told.len() < 30 && session.notice.as_ref().is_none_or(|it| !it.is_error),
+            told.len() < 30 && session.notice().is_none_or(|it| !it.is_error),
             "{:?} {told:#?}",
-            session.notice
+            session.notice()
         );
     }
     told
@@ -188,7 +188,7 @@ fn twice_the_weight_gives_a_node_about_twice_the_share() {
 fn a_weight_that_cannot_be_changed_now_is_refused_with_what_to_do() {
     let down = after(&Session::default(), Action::in_turn(Preset::CrashReplica));
     let refused = down.reduce(Action::in_turn(Preset::Weight(NodeId(1), 2)));
-    assert!(refused.notice.clone().is_some_and(|it| it.is_error && it.text.contains("restart")));
+    assert!(refused.notice().cloned().is_some_and(|it| it.is_error && it.text.contains("restart")));
     assert_eq!(refused.document, down.document);
 }
 

@@ -42,7 +42,7 @@ fn names(session: &Session) -> [String; 2] {
 }
 
 fn notice(session: &Session) -> String {
-    session.notice.clone().expect("a notice").text
+    session.notice().cloned().expect("a notice").text
 }
 
 #[test]

@@ -4,7 +4,6 @@ use dynamo_analysis::overview::Mode;
 use dynamo_analysis::pick::Pick;
 use dynamo_core::NodeId;
 use dynamo_session::course::study::Reader;
-use dynamo_session::selection::why;
 use dynamo_session::session::{
     Action, Branching, Clock, Explain, Jump, Select, Session, Transport,
 };
@@ -66,7 +65,7 @@ fn a_goal_that_only_the_variant_reaches_earns_no_point() {
         let asking = explaining_variant(&start);
         let study = asking.document.study().expect("a lesson");
         assert!(study.is_over(asking.pictured_run(), asking.playhead()), "the variant has hints");
-        assert!(!asking.is_step_over());
+        assert!(!asking.reading().is_step_over());
 
         let back = asking.reduce(Select::Close);
         assert_eq!(percent(&back), 0.0);
@@ -87,7 +86,7 @@ fn the_explained_variant_is_drawn_played_and_linked_in_its_place() {
     let asking = explaining_variant(&start);
     let variant = &asking.document.comparison.as_ref().expect("two runs").run;
     assert!(RingData::of(&asking, asking.playhead()).run.is_same_run(variant));
-    assert!(why::open(asking.pictured_run(), &asking.selection).is_some());
+    assert!(asking.explanation().is_some());
 
     let view = variant.get().view_at(asking.playhead());
     let other = beside(&mut Cache::default(), &asking, &view, 0, true).expect("two rings");
@@ -101,7 +100,7 @@ fn the_explained_variant_is_drawn_played_and_linked_in_its_place() {
     assert!(address::options::Screen::of(&asking).to_string().contains("compare=sloppy"));
 
     let own = asking.reduce(bars(&asking, 0).pop().expect("a bar"));
-    assert!(own.selection.why.is_some() && own.pictured_variant().is_none());
+    assert!(own.overlays.why().is_some() && own.pictured_variant().is_none());
 }
 
 #[test]
@@ -118,7 +117,7 @@ fn a_message_of_the_variant_is_not_selected_in_the_users_run() {
     ];
     for exit in exits {
         let left = marked.reduce(exit.clone());
-        assert_eq!((&left.selection.pick, &left.selection.why), (&None, &None), "{exit:?}");
+        assert_eq!((&left.selection.pick, &left.overlays.why()), (&None, &None), "{exit:?}");
     }
 }
 

@@ -116,9 +116,9 @@ fn a_prediction_plays_its_step() {
     let asking = at("the-hint-that-comes-home", 3);
     let choice = Action::Read(Reader::Predicts(vec![0]));
     let playing = asking.reduce(choice.clone());
-    assert!(asking.awaits_prediction() && !playing.awaits_prediction());
-    assert!(playing.player.is_playing() && !playing.is_step_over());
-    assert!(after(&asking, choice).is_step_over());
+    assert!(asking.reading().awaits_prediction() && !playing.reading().awaits_prediction());
+    assert!(playing.player.is_playing() && !playing.reading().is_step_over());
+    assert!(after(&asking, choice).reading().is_step_over());
 }
 
 #[test]

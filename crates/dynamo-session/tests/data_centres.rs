@@ -64,7 +64,7 @@ fn a_healthy_cluster_suspects_nobody_and_fails_no_request_in_any_mode() {
 fn a_majority_stays_a_majority_when_the_mode_changes() {
     let strict = press(&new_cluster(3, 3, 3), Preset::Mode(Strictness::Strict));
     assert_eq!(quorum(&strict), (9, 5, 5));
-    let notice = &strict.notice.as_ref().expect("a notice").text;
+    let notice = &strict.notice().expect("a notice").text;
     assert_eq!(notice, "This quorum counts all 9 replicas, so now R = 5 and W = 5.");
     assert_eq!(quorum(&strict.reduce(Action::Undo)), (9, 2, 2));
     let sloppy = press(&strict, Preset::Mode(Strictness::Sloppy));
@@ -106,7 +106,7 @@ fn a_partition_cuts_off_a_zone_with_its_own_clients() {
 
     let strict = press(&new_cluster(3, 3, 3), Preset::Mode(Strictness::Strict));
     let parted = strict.reduce(Action::in_turn(Preset::Partition));
-    let warning = &parted.notice.as_ref().expect("a warning").text;
+    let warning = &parted.notice().expect("a warning").text;
     assert!(warning.starts_with("c2 cannot write: W = 5 needs replicas in another"), "{warning}");
 }
 

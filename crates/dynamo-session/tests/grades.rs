@@ -35,7 +35,7 @@ fn solved(session: &Session) -> Session {
     };
     let session = commands.iter().fold(session.clone(), act);
     let session = session.reduce(Jump::PauseAt(Moment::at(Time(20_000_000))));
-    assert!(session.is_step_over());
+    assert!(session.reading().is_step_over());
     session
 }
 
@@ -112,15 +112,11 @@ fn a_problem_has_no_run_until_it_is_answered() {
     let mut session = opened(&study, 0);
     for (step, task) in study.tasks.iter().enumerate() {
         session = read(&session, [Reader::Turns(step), Reader::GoesOn]).reduce(Transport::Toggle);
-        assert!(
-            session.reading().is_asking() && is_empty(&session) && !session.player.is_playing()
-        );
+        assert!(session.is_asking() && is_empty(&session) && !session.player.is_playing());
         assert_eq!(session.document.study().map(|it| it.step), Some(step));
         let response = if step == 0 { "n1; n1".into() } else { task.solution.clone() };
         session = read(&session, [Reader::Answers(task.number, response)]);
-        assert!(
-            !session.reading().is_asking() && !is_empty(&session) && session.player.is_playing()
-        );
+        assert!(!session.is_asking() && !is_empty(&session) && session.player.is_playing());
     }
     let retry = Reader::Answers(1, study.tasks[0].solution.clone());
     assert_eq!(percent(&read(&session, [Reader::Turns(0), retry]), &study), 80);

@@ -6,9 +6,9 @@ use dynamo_analysis::causality::Question;
 use dynamo_analysis::overview::Mode;
 use dynamo_core::Key;
 use dynamo_session::commands::presets::Preset;
+use dynamo_session::overlays::Layer;
 use dynamo_session::session::{
-    Action, Author, Branching, Explain, Jump, Layer, Navigate, Replaying, Select, Session,
-    Transport,
+    Action, Author, Branching, Explain, Jump, Navigate, Replaying, Select, Session, Transport,
 };
 use dynamo_session::store::{Message, Reply, WorkChange};
 use dynamo_session::tool::Tool;
@@ -112,8 +112,10 @@ fn back_drops_a_comparison_that_has_not_opened() {
     assert_eq!(page.press(Replaying::Open(compared_with("strict"))), Reply::Waits);
     page.back();
     page.rest();
-    assert!(page.session().selection.why.is_none());
-    assert!(page.session().document.comparison.is_none() && page.session().replay().is_none());
+    assert!(page.session().overlays.why().is_none());
+    assert!(
+        page.session().document.comparison.is_none() && page.session().overlays.replay().is_none()
+    );
 }
 
 #[test]

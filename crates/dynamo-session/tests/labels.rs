@@ -97,7 +97,7 @@ fn a_text_that_may_refer_to_letters_keeps_them() {
     let text = format!("# Labels\n\n```dynamo\n{TWO}```\n\n## One\n\nWatch.\n");
     let packed = dynamo_sim::history::link::pack(&text);
     let lesson = Session::default().reduce(asked(&format!("#md=1.{packed}")).unwrap());
-    assert!(lesson.document.is_lesson(), "{:?}", lesson.notice);
+    assert!(lesson.document.is_lesson(), "{:?}", lesson.notice());
     assert_eq!(names(&lesson), "A B");
 }
 

@@ -31,7 +31,7 @@ fn arrives(mut page: Session) -> Session {
 #[ignore = "slow"]
 fn the_playhead_waits_for_a_far_click_after_stop_and_for_undo() {
     let page = opened();
-    let stopped = page.reduce(Action::DismissNotice(page.notice.as_ref().unwrap().number));
+    let stopped = page.reduce(Action::DismissNotice(page.notice().unwrap().number));
     assert!(!stopped.is_loading());
     let page = arrives(stopped.reduce(Transport::Aim(Moment::at(LATE))));
     arrives(page.reduce(Navigate::Reset).reduce(Action::Undo));

@@ -22,7 +22,7 @@ fn table([first, one, again, other]: [&str; 4]) -> Session {
 #[test]
 fn a_removal_is_flagged_although_a_later_version_followed_it() {
     let session = table(["tea, jam", "tea", "tea, rice", "tea, jam, oil"]);
-    let merging = session.selection.merging.as_ref().expect("a table");
+    let merging = session.overlays.merging().expect("a table");
     let table = merging.comparison();
     let rows =
         table.rows().iter().zip(table.results(&merging.draft.starting(Start::Rule(Rule::Union))));
@@ -36,8 +36,8 @@ fn nothing_is_put_before_the_user_chooses_and_the_choice_survives_undo() {
     let session = table([r#"{"a":1}"#, r#"{"a":2}"#, r#"{"a":3}"#, r#"{"a":4}"#]);
     let refused = session.reduce(Action::Merge(Merge::Put));
     assert!(refused.is_merging(READ) && refused.text() == session.text());
-    let draft = |it: &Session| it.selection.merging.as_ref().expect("a table").draft.clone();
-    let row = session.selection.merging.as_ref().expect("a table").comparison().rows()[0].id;
+    let draft = |it: &Session| it.overlays.merging().expect("a table").draft.clone();
+    let row = session.overlays.merging().expect("a table").comparison().rows()[0].id;
     let chosen = draft(&session).with(row, Choice::Typed("6".into()));
     let session = session.reduce(Action::Merge(Merge::Choose(chosen.clone().into())));
     assert!(!session.reduce(Transport::Rewind).is_merging(READ));

@@ -37,7 +37,7 @@ fn played(lines: &[&str], topic: Topic) -> Session {
 }
 
 fn error(session: &Session) -> &str {
-    session.notice.as_ref().filter(|notice| notice.is_error).map_or("", |notice| &notice.text)
+    session.notice().filter(|notice| notice.is_error).map_or("", |notice| &notice.text)
 }
 
 /// The texts on the stage whose IDs contain this.

@@ -9,7 +9,7 @@ mod times;
 use dynamo_scene::layout::Size;
 use dynamo_scene::shape::{Item, Shape};
 use dynamo_session::commands::presets::Preset;
-use dynamo_session::document::player::Speed;
+use dynamo_session::playback::Speed;
 use dynamo_session::session::{Action, Clock, Jump, Session, Touring, Transport, UserInput};
 use dynamo_session::tour::chapter::Chapter;
 use dynamo_session::trace::order::Way;
@@ -228,6 +228,10 @@ fn the_opening_plays_alike_for_every_viewer() {
     let again = Recording::of(&first.rest, opening);
     assert!(!first.frames.is_empty());
     assert!(
-        first.frames.iter().map(Session::playhead).eq(again.frames.iter().map(Session::playhead))
+        first
+            .frames
+            .iter()
+            .map(|session| session.playhead())
+            .eq(again.frames.iter().map(|session| session.playhead()))
     );
 }

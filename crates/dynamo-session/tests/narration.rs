@@ -5,7 +5,7 @@ use dynamo_analysis::overview::Mode;
 use dynamo_core::{Key, NodeId};
 use dynamo_explain::steps::{Caption, Cue, StepKind};
 use dynamo_session::commands::presets::Preset;
-use dynamo_session::document::player::Speed;
+use dynamo_session::playback::Speed;
 use dynamo_session::session::{
     Action, Clock, Navigate, Select, Session, Stored, Transport, UserInput,
 };

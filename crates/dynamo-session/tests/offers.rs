@@ -2,7 +2,8 @@
 
 use dynamo_session::course::lecture::Presenter;
 use dynamo_session::course::study::Reader;
-use dynamo_session::session::{Action, Navigate, Offers, Presenting, Session};
+use dynamo_session::session::{Action, Navigate, Presenting, Session};
+use dynamo_session::teaching::Offers;
 
 use crate::integration::driver::{after, after_all, asked, clicked};
 
@@ -26,7 +27,7 @@ fn row(session: &Session) -> String {
 
 fn at(hash: &str) -> Session {
     let session = Session::default().reduce(asked(hash).expect(hash));
-    assert!(!session.is_own(), "{hash} opens nothing: {:?}", session.notice);
+    assert!(!session.is_own(), "{hash} opens nothing: {:?}", session.notice());
     session
 }
 

@@ -28,14 +28,14 @@ fn finish(mut session: Session) -> Session {
         };
         // Generated steps play on to the next written one.
         let open = session.document.study().expect("a lesson").step;
-        assert!(session.is_step_over() || open > step, "step {step}");
+        assert!(session.reading().is_step_over() || open > step, "step {step}");
     }
     session
 }
 
 #[track_caller]
 fn assert_tells_author(session: Session, steps: &str) {
-    let notice = session.reduce(Author::ShowWarnings).notice.clone().expect("a notice");
+    let notice = session.reduce(Author::ShowWarnings).notice().cloned().expect("a notice");
     assert!(
         notice.text.starts_with(steps) && notice.text.contains("a new link"),
         "{}",
@@ -49,7 +49,7 @@ fn the_old_link_keeps_its_text_and_results_and_can_be_solved() {
     let study = session.document.study().expect("a lesson");
     assert_eq!(study.source(), Some(MARKDOWN));
     assert_eq!(*study.id, format!("md={}", wire::hash(MARKDOWN).0));
-    assert!(session.notice.is_none(), "a student has nothing to revise");
+    assert!(session.notice().is_none(), "a student has nothing to revise");
     finish(session);
     assert_tells_author(open(MARKDOWN), "Steps 2, 3 and 5 no longer match");
 }
@@ -72,7 +72,7 @@ fn other_mistakes_are_still_refused() {
 #[test]
 fn the_list_of_steps_keeps_its_text_and_can_be_shared_again() {
     let list = open(STEPS);
-    let markdown = list.markdown();
+    let markdown = list.document.markdown();
     for comment in STEPS.lines().filter_map(|line| line.strip_prefix("# ")) {
         let text = comment.rsplit("] ").next().expect("a text");
         assert!(markdown.contains(text), "“{text}” is not in\n{markdown}");

@@ -28,6 +28,6 @@ fn a_slow_coordinator_is_not_said_to_be_waited_for() {
 fn only_the_users_own_command_announces_its_branch() {
     let figure = opened("dynamo 1\nsetup textbook\nat 1s c1 put pet dog\n");
     let directed = host::act(&figure, "crash n1").expect("a command");
-    assert_eq!((directed.document.tree.branches().len(), directed.notice.clone()), (1, None));
-    assert!(figure.reduce(command("crash n1")).notice.is_some());
+    assert_eq!((directed.document.tree.branches().len(), directed.notice().cloned()), (1, None));
+    assert!(figure.reduce(command("crash n1")).notice().is_some());
 }

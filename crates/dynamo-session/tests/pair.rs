@@ -30,7 +30,7 @@ fn comparison(session: &Session) -> &Comparison {
 }
 
 fn says(session: &Session) -> &str {
-    session.notice.as_ref().map_or("", |notice| &notice.text)
+    session.notice().map_or("", |notice| &notice.text)
 }
 
 fn until(name: &'static str, node: Option<u16>) -> Action {

@@ -5,7 +5,7 @@ use dynamo_analysis::overview::{Mode, Tab};
 use dynamo_analysis::pick::Pick;
 use dynamo_core::NodeId;
 use dynamo_session::commands::what_if::WhatIf;
-use dynamo_session::selection::panel::Panel;
+use dynamo_session::overlays::Panel;
 use dynamo_session::session::{
     Action, Explain, Jump, Navigate, Replaying, Select, Session, Transport,
 };
@@ -24,7 +24,7 @@ fn after(selects: &[Select]) -> Session {
 }
 
 fn seen(session: &Session) -> (Panel, Option<Pick>) {
-    (session.selection.panel(), session.selection.pick.clone())
+    (session.panel(), session.selection.pick.clone())
 }
 
 #[test]
@@ -32,7 +32,7 @@ fn the_way_back_passes_every_panel_that_was_covered() {
     let opened = [Select::View(Tab::Replicas), Select::Tool(Some(Tool::Log)), Select::Pick(NODE)];
     let mut session = after(&opened).reduce(WHY);
     for panel in [Panel::Why, Panel::Inspector, Panel::Tool(Tool::Log)] {
-        assert_eq!(session.selection.panel(), panel);
+        assert_eq!(session.panel(), panel);
         session = session.reduce(Select::Close);
     }
     assert_eq!(
@@ -70,9 +70,9 @@ fn gossip_stays_on_the_node_whose_inspector_was_closed() {
 fn a_panel_fills_the_window_until_a_command_needs_the_ring() {
     for opened in [Select::WholeView(Tab::Messages), Select::Tool(Some(Tool::Settings))] {
         let session = after(&[opened, Select::Pick(NODE), Select::Fill(true), Select::Close]);
-        assert!(session.selection.fills_window());
-        assert!(!session.reduce(command("set w=1")).selection.fills_window());
-        assert!(!session.reduce(Select::Close).selection.fills_window());
+        assert!(session.fills_window());
+        assert!(!session.reduce(command("set w=1")).fills_window());
+        assert!(!session.reduce(Select::Close).fills_window());
     }
 }
 
@@ -82,7 +82,7 @@ fn the_laboratory_covers_a_sample_run_only_when_the_user_goes_back() {
         .reduce(Jump::ToResult)
         .reduce(Select::Tool(Some(Tool::Laboratory)))
         .reduce(WHY);
-    assert_eq!(sample.selection.panel(), Panel::Why);
+    assert_eq!(sample.panel(), Panel::Why);
 
     let onward: [Action; 5] = [
         Replaying::Open(WhatIf::new(vec![("w", "3".into())])).into(),
@@ -92,9 +92,9 @@ fn the_laboratory_covers_a_sample_run_only_when_the_user_goes_back() {
         Navigate::Reset.into(),
     ];
     for action in onward {
-        assert_eq!(sample.reduce(action.clone()).selection.panel(), Panel::View, "{action:?}");
+        assert_eq!(sample.reduce(action.clone()).panel(), Panel::View, "{action:?}");
     }
     for back in [Select::Close, Select::CloseWhy, Select::Tool(Some(Tool::Laboratory))] {
-        assert_eq!(sample.reduce(back).selection.panel(), Panel::Tool(Tool::Laboratory));
+        assert_eq!(sample.reduce(back).panel(), Panel::Tool(Tool::Laboratory));
     }
 }

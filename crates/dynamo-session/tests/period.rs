@@ -144,7 +144,7 @@ fn an_embed_without_the_option_and_a_lesson_count_the_whole_run() {
 
 #[test]
 fn an_unknown_period_in_a_link_lists_the_known_ones() {
-    let notice = with_options(at(5), "#free&period=fault-0").notice.clone().expect("a notice");
+    let notice = with_options(at(5), "#free&period=fault-0").notice().cloned().expect("a notice");
     assert!(notice.text.contains("latest, all, fault-1"), "{}", notice.text);
 }
 

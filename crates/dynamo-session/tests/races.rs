@@ -78,7 +78,7 @@ fn faults_joins_and_other_clients_act_at_the_moment_on_screen() {
     for action in presets.into_iter().chain(commands.map(aimed)) {
         for state in [&playing, &playing.reduce(Transport::Pause)] {
             let next = state.reduce(action.clone());
-            assert_eq!(next.notice, None);
+            assert_eq!(next.notice(), None);
             assert_eq!(last_command_at(&next).time, state.playhead().time, "{action:?}");
         }
     }
@@ -210,7 +210,7 @@ fn a_restart_in_the_past_restarts_the_node_there() {
         }
         let restarted = past.reduce(aimed("restart n3"));
         assert!(
-            view(&restarted).nodes[&NodeId(3)].is_up() && restarted.notice.is_none(),
+            view(&restarted).nodes[&NodeId(3)].is_up() && restarted.notice().is_none(),
             "{lines:?}"
         );
         assert!(restarted.playhead().time.0 <= past.playhead().time.0 + 1_000);

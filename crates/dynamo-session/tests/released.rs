@@ -27,7 +27,7 @@ fn open(action: Action) -> Session {
 
 /// What the page says, if it says something; never as of something that went wrong.
 fn said(session: &Session) -> Option<&str> {
-    let notice = session.notice.as_ref()?;
+    let notice = session.notice()?;
     assert!(!notice.is_error, "{}", notice.text);
     Some(&notice.text)
 }

@@ -134,8 +134,8 @@ fn a_replay_opens_at_the_first_result_that_differs() {
 #[test]
 fn a_replay_that_lacks_a_node_of_a_command_is_refused() {
     let refused = replayed(&clicked(&[DOG, "crash n5"]), what_if(&[("nodes", "4")]));
-    assert!(refused.replay().is_none());
-    let notice = refused.notice.clone().expect("a notice").text;
+    assert!(refused.overlays.replay().is_none());
+    let notice = refused.notice().cloned().expect("a notice").text;
     assert_eq!(notice, "The run with nodes=4 cannot follow “crash n5”: there is no n5.");
 }
 
@@ -166,7 +166,7 @@ fn a_merge_under_last_write_wins_says_that_typed_values_stay() {
 fn last_write_wins_shows_what_it_would_change_and_otherwise_applies_at_once() {
     let plain = clicked(&["c1 put basket milk", "c1 get basket"]);
     let applied = plain.reduce(Replaying::LastWriteWins(true));
-    assert!(applied.replay().is_none() && script(&applied).contains("versions=lww"));
+    assert!(applied.overlays.replay().is_none() && script(&applied).contains("versions=lww"));
 
     // Only the disks differ, because nobody has read the conflict.
     let unread = after_all(&plain, &["c2 put basket tea"]);
@@ -199,11 +199,11 @@ fn every_way_back_finds_the_run_as_it_was() {
     );
     for exit in [Replaying::Close.into(), Action::from(Select::Close)] {
         let back = open.reduce(exit);
-        assert!(back.replay().is_none());
+        assert!(back.overlays.replay().is_none());
         assert_eq!((&back.document, back.playhead()), (&own.document, own.playhead()));
     }
     let continued = after(&open, command(GET));
-    assert!(continued.replay().is_none());
+    assert!(continued.overlays.replay().is_none());
     assert_eq!(script(&continued), script(&after(&own, command(GET))));
 }
 
@@ -239,7 +239,7 @@ fn captions_stay_and_whatever_would_be_lost_makes_a_copy() {
 fn a_replay_that_cannot_be_made_says_why_and_changes_nothing() {
     let own = clicked(&[DOG]);
     let failed = replayed(&own, what_if(&[("nodes", "2")]));
-    assert!(failed.replay().is_none() && failed.notice.as_ref().is_some_and(|it| it.is_error));
+    assert!(failed.overlays.replay().is_none() && failed.notice().is_some_and(|it| it.is_error));
     assert_eq!(failed.document, own.document);
 }
 

@@ -106,7 +106,7 @@ fn the_future_of_a_second_run_loads_in_slices() {
     assert_eq!(comparing.playhead(), own.playhead());
 
     let comparing = loaded(comparing);
-    assert_eq!(comparing.notice, None);
+    assert_eq!(comparing.notice(), None);
     let second = &comparing.document.comparison.as_ref().expect("a comparison").run;
     assert!(!second.is_partial());
     assert_same_as_from_zero(second);

@@ -8,8 +8,8 @@ mod links;
 use dynamo_session::address::options::{Screen, with_options_and_layers};
 use dynamo_session::address::repair::Repaired;
 use dynamo_session::address::{self, fragment};
-use dynamo_session::selection::why;
-use dynamo_session::session::{Clock, Layer, Select, Session, Stored};
+use dynamo_session::overlays::Layer;
+use dynamo_session::session::{Clock, Select, Session, Stored};
 use dynamo_session::shown::replay::Comparison;
 use dynamo_session::shown::ring_data::RingData;
 
@@ -48,7 +48,7 @@ fn reloaded(session: &Session) -> Session {
 /// The ring, the explanation and the replay, as lines of text.
 fn picture(session: &Session) -> Vec<String> {
     let mut lines = vec![format!("{} {:?}", session.playhead(), session.selection.topic())];
-    if let Some(why) = why::open(session.pictured_run(), &session.selection) {
+    if let Some(why) = session.explanation() {
         lines.push(format!("step {:?} of {:?}", why.asked.step, why.answer));
         lines.push(format!("closes to {}", session.reduce(Select::CloseWhy).playhead()));
     }
@@ -68,7 +68,7 @@ fn picture(session: &Session) -> Vec<String> {
 fn assert_same_picture(shown: &Session, again: &Session, way: &str) {
     let (expected, found) = (picture(shown), picture(again));
     let difference = expected.iter().zip(&found).find(|(one, other)| one != other);
-    assert_eq!(difference, None, "{way}: {:?}", again.notice);
+    assert_eq!(difference, None, "{way}: {:?}", again.notice());
     assert_eq!(expected.len(), found.len(), "{way}");
 }
 

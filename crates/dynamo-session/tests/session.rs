@@ -60,7 +60,7 @@ fn a_refused_act_says_why_and_changes_nothing() {
     let before = page();
     let after = before.clone().reduce(Action::Now(UserInput::Verbatim(Command::Crash(NodeId(9)))));
     assert_eq!(text(&after), text(&before));
-    let notice = after.notice.clone().expect("a sentence");
+    let notice = after.notice().cloned().expect("a sentence");
     assert!(notice.is_error && notice.text.contains("there is no n9"), "{}", notice.text);
     assert!(!after.can_undo());
 }
@@ -75,7 +75,7 @@ fn undo_leads_back_to_just_before_the_act_and_no_further() {
     assert_eq!(page.playhead(), Moment::at(Time(3_000_000)));
     let page = page.reduce(Action::Undo);
     assert_eq!(text(&page), examples::RUNS[1].script());
-    assert!(page.notice.is_some());
+    assert!(page.notice().is_some());
 }
 
 #[test]
@@ -130,7 +130,7 @@ fn what_no_longer_applies_behind_an_act_is_told_with_its_reason() {
     let page = page()
         .reduce(at(500_000))
         .reduce(Action::Now(UserInput::Verbatim(Command::Restart(NodeId(3)))));
-    let notice = page.notice.clone().expect("a sentence");
+    let notice = page.notice().cloned().expect("a sentence");
     assert_eq!(
         notice.text,
         "1 later action in this branch no longer applies: “restart n3”: n3 is up."
@@ -144,14 +144,14 @@ fn a_run_that_is_full_says_so_where_it_stops() {
     let busy = "dynamo 1\nsetup nodes=64 n=3 r=2 w=2 hint-scan-every=1ms\nuntil 1s\n";
     let saved: Saved = busy.parse().expect("a script");
     let mut page = page().reduce(Navigate::Open(Box::new(saved)));
-    assert!(page.notice.as_ref().is_some_and(|it| it.percent.is_some()));
+    assert!(page.notice().is_some_and(|it| it.percent.is_some()));
     while page.is_loading() {
         page = page.reduce(Clock::LoadOn);
     }
-    assert!(page.notice.is_none());
+    assert!(page.notice().is_none());
     let page = page.reduce(at(60_000_000));
     assert!(page.document.run.index().full && page.playhead().time < Time(60_000_000));
-    let notice = page.notice.clone().expect("a sentence");
+    let notice = page.notice().cloned().expect("a sentence");
     assert!(notice.text.starts_with("The run reached the limit of 1,000,000 events"), "{notice:?}");
     let page = page.reduce(Transport::Toggle);
     assert!(!page.player.is_playing(), "there is nothing to play");
@@ -175,7 +175,7 @@ fn a_branch_is_named_and_dropped_and_undo_brings_it_back() {
     let page = page.reduce(Branching::Rename(0, "two dead".into()));
     assert_eq!(page.document.tree.branches()[0].name, "two dead");
     let refused = page.clone().reduce(Branching::Rename(0, " ".into()));
-    assert!(refused.notice.as_ref().is_some_and(|notice| notice.is_error));
+    assert!(refused.notice().is_some_and(|notice| notice.is_error));
     let dropped = page.clone().reduce(Branching::Drop(0));
     assert_eq!(dropped.document.place, Place::Trunk);
     assert_eq!(text(&dropped), examples::RUNS[1].script());
@@ -214,12 +214,12 @@ fn a_link_opens_the_same_trace_at_the_same_place() {
         (opened.playhead(), &opened.selection.focus),
         (page.playhead(), &page.selection.focus)
     );
-    assert!(opened.notice.is_none());
+    assert!(opened.notice().is_none());
     // As if an older version had played it otherwise.
     let mut other = link;
     other.recorded.as_mut().expect("marks").marks[3] ^= 1;
     let told = self::page().reduce(Navigate::OpenLink(Box::new(other)));
-    let notice = told.notice.clone().expect("a sentence");
+    let notice = told.notice().cloned().expect("a sentence");
     assert!(notice.text.contains("it diverges after"), "{}", notice.text);
 }
 
@@ -316,7 +316,7 @@ fn a_run_that_is_taken_up_again_stands_where_it_was_left() {
     let looked = page().reduce(at(900_000));
     let again = page().reduce(Stored::Resume { saved: Box::new(looked.saved()), is_own: true });
     assert_eq!(again.playhead(), looked.playhead());
-    assert!(!again.can_undo() && again.notice.is_none(), "nothing was done to it");
+    assert!(!again.can_undo() && again.notice().is_none(), "nothing was done to it");
 }
 
 fn put(value: &str) -> Action {

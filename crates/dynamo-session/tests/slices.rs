@@ -3,11 +3,12 @@
 use dynamo_analysis::causality::Question;
 use dynamo_analysis::overview::Mode;
 use dynamo_session::commands::what_if::WhatIf;
-use dynamo_session::selection::why::{self, Answer};
+use dynamo_session::overlays::why::Answer;
 use dynamo_session::session::{
-    Action, Author, Branching, Clock, Explain, Jump, Navigate, OfferSearch, Replaying, Select,
-    Session, Transport,
+    Action, Author, Branching, Clock, Explain, Jump, Navigate, Replaying, Select, Session,
+    Transport,
 };
+use dynamo_session::shown::offer_search::OfferSearch;
 use dynamo_session::storage::library::Library;
 use dynamo_session::storage::workspace::Workspace;
 use dynamo_session::store::{Due, Message, Reply, Store};
@@ -46,10 +47,10 @@ fn in_slices(session: &Session, action: Action) -> (Session, usize) {
 }
 
 fn summary(session: &Session) -> String {
-    let replay = session.replay().and_then(|open| open.result.as_ref());
+    let replay = session.overlays.replay().and_then(|open| open.result.as_ref());
     let replay =
         replay.map(|(replayed, verdict)| (replayed.runs[1].get().script().to_string(), verdict));
-    let notice = session.notice.as_ref().map(|notice| &notice.text);
+    let notice = session.notice().map(|notice| &notice.text);
     let steps = session.document.run.index().steps.over(session.playhead());
     let now = session.playhead();
     let stop = session.player.stop();
@@ -152,7 +153,7 @@ fn stale_reads(count: u32) -> (Session, Question) {
 #[test]
 fn why_waits_for_its_replays_and_gives_the_same_answer() {
     let opening = |session: &Session| {
-        let why = why::open(&session.document.run, &session.selection).expect("an explanation");
+        let why = session.explanation().expect("an explanation");
         let Answer::Story(story) = &why.answer else { panic!("no story") };
         story.opening.clone()
     };
@@ -168,7 +169,7 @@ fn why_waits_for_its_replays_and_gives_the_same_answer() {
 #[test]
 fn the_offers_of_why_are_the_same_in_slices() {
     let (session, question) = stale_reads(100);
-    let mut search = OfferSearch::new(session.clone().into(), question.clone(), Vec::new());
+    let mut search = OfferSearch::new(session.document.clone(), question.clone(), Vec::new());
     let mut steps = 0;
     let offers = loop {
         if let Some(offers) = search.step() {
@@ -177,7 +178,7 @@ fn the_offers_of_why_are_the_same_in_slices() {
         steps += 1;
     };
     assert!(steps > 10, "{steps}");
-    assert!(offers == Vec::from_iter(session.find_replay(&question)));
+    assert!(offers == Vec::from_iter(session.document.suggestion(&question)));
 }
 
 #[test]
@@ -232,7 +233,7 @@ fn stop_and_close_both_end_a_replay_that_is_being_simulated() {
     for end in [stop, Replaying::Close.into()] {
         let mut store = replaying();
         assert_eq!(press(&mut store, end), Reply::Applied);
-        assert!(store.session().replay().is_none());
+        assert!(store.session().overlays.replay().is_none());
         assert_eq!((store.due(), store.progress()), (None, None));
     }
 }
@@ -242,7 +243,7 @@ fn the_pages_own_work_gives_way_to_a_command_and_begins_again_if_its_view_is_ope
     let mut store = replaying();
     assert_ne!(press(&mut store, command("crash n2")), Reply::Busy);
     assert!(script(&drained(&mut store).0).contains("crash n2"));
-    assert!(store.session().replay().is_none());
+    assert!(store.session().overlays.replay().is_none());
 
     // While a replay is open, a step turns to another of its commands.
     let mut store = replaying();
@@ -251,7 +252,7 @@ fn the_pages_own_work_gives_way_to_a_command_and_begins_again_if_its_view_is_ope
     while store.due().is_some() {
         store.work();
     }
-    assert!(store.session().replay().is_some_and(|open| open.result.is_some()));
+    assert!(store.session().overlays.replay().is_some_and(|open| open.result.is_some()));
 }
 
 #[test]

@@ -17,7 +17,6 @@ use dynamo_lessons::Act;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::commands::what_if::choices::Choice;
 use dynamo_session::course::study::{Reader, Study};
-use dynamo_session::selection::why;
 use dynamo_session::session::{
     Action, Clock, Explain, Navigate, Replaying, Select, Session, Transport,
 };
@@ -218,7 +217,7 @@ fn explained(script: &str) -> (Session, Vec<WhyStep>, Option<Choice>) {
         .map(|it| it.0);
     let question = Question::Event(last.expect("a response"));
     let steps = run.story(None, &question).steps;
-    (session.reduce(Explain::Why(question.clone())), steps, session.find_replay(&question))
+    (session.reduce(Explain::Why(question.clone())), steps, session.document.suggestion(&question))
 }
 
 fn outlined(picture: &Highlight) -> [Vec<u16>; 2] {
@@ -243,14 +242,14 @@ fn a_stale_read_is_explained_by_quorums_that_do_not_overlap() {
     );
     let choice = replay.expect("a strict quorum rejects the put");
     assert_eq!(choice.clause, "the quorum had been strict");
-    assert!(session.reduce(Replaying::Open(choice.what_if)).replay().is_some());
+    assert!(session.reduce(Replaying::Open(choice.what_if)).overlays.replay().is_some());
 }
 
 #[test]
 fn a_correct_read_shows_the_overlap_and_offers_no_replay() {
     let (session, _, replay) =
         explained("\nat 10ms c1 put basket milk via n1\nat 1s c2 get basket via n3");
-    let why = why::open(&session.document.run, &session.selection).expect("an explanation");
+    let why = session.explanation().expect("an explanation");
     let [write, read] = outlined(&why.picture(session.playhead()).expect("a picture"));
     assert!(write.iter().any(|it| read.contains(it)) && (write.len(), read.len()) == (2, 2));
     assert_eq!(replay, None);

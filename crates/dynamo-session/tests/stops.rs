@@ -24,13 +24,14 @@ fn stops(address: &str) -> String {
     session = after(&session, Action::DismissNotice(0));
     let mut line = format!("{address} {}", session.playhead());
     while session.has_step(Way::Forward) {
-        let is_open = session.document.is_lesson() && !session.is_step_over();
+        let is_open = session.document.is_lesson() && !session.reading().is_step_over();
         let solved = is_open.then(|| after(&session, Action::Read(Reader::GivesUp)));
-        if let Some(solved) = solved.filter(Session::is_step_over) {
+        if let Some(solved) = solved.filter(|session| session.reading().is_step_over()) {
             write!(line, " ({})", solved.playhead()).expect("a string");
         }
-        session =
-            until(&session, Action::Transport(Transport::Page(Way::Forward)), Session::is_live);
+        session = until(&session, Action::Transport(Transport::Page(Way::Forward)), |session| {
+            session.is_live()
+        });
         write!(line, " {}", session.playhead()).expect("a string");
         assert!(line.len() < 2_000, "no end: {line}");
     }

@@ -51,7 +51,7 @@ fn press(session: &Session) -> Session {
     }
     let pressed = session.reduce(Touring::Predict(1));
     let has_opened =
-        matches!(step, Some(TourStep::Merge(_))) && pressed.selection.merging.is_some();
+        matches!(step, Some(TourStep::Merge(_))) && pressed.overlays.merging().is_some();
     if has_opened { pressed.reduce(Touring::Next) } else { pressed }
 }
 
@@ -224,7 +224,7 @@ fn follow(mut session: Session, seed: u64, mut detours: u32) -> BTreeSet<Mechani
         let context =
             format!("seed {seed}, {}, {:?}:\n{}", next.label, next.mechanism, script(&pressed));
         let refusal =
-            pressed.notice.as_ref().filter(|it| it.is_error && pressed.notice != session.notice);
+            pressed.notice().filter(|it| it.is_error && pressed.notice() != session.notice());
         assert_eq!(refusal, None, "{context}");
         let done = after(&pressed, Action::DismissNotice(0));
         if let Some(mechanism) = next.mechanism {
@@ -323,9 +323,9 @@ fn the_conflict_has_two_siblings_and_the_merge_keeps_every_item() {
         siblings.filter_map(|(_, it)| it.text().map(String::from)).sorted().collect_vec()
     };
     let form = after(&session, Touring::Next);
-    assert!(form.selection.merging.is_some() && script(&form) == script(&session));
+    assert!(form.overlays.merging().is_some() && script(&form) == script(&session));
     let merged = after(&form, Touring::Next);
-    assert_eq!(merged.selection.merging, None);
+    assert_eq!(merged.overlays.merging(), None);
     for node in 1..=3 {
         assert_eq!(values(&session, node), ["milk", "milk, tea, jam"]);
         assert_eq!(values(&merged, node), ["milk, tea, jam"]);
@@ -374,16 +374,16 @@ fn both_clients_can_write_after_partition_or_it_says_why_not() {
                 let view = view(&after(&split, command(&format!("{client} put basket tea"))));
                 matches!(last_request(&view).expect("a put").ended, Some((_, Ended::Stored, _)))
             });
-            let context = format!("{writes:?} {:?}\n{}", split.notice, script(&split));
-            assert_eq!(split.notice.is_none(), writes == [true; 2], "{context}");
-            assert!(split.notice.is_none() || down.len() > 1, "{context}");
+            let context = format!("{writes:?} {:?}\n{}", split.notice(), script(&split));
+            assert_eq!(split.notice().is_none(), writes == [true; 2], "{context}");
+            assert!(split.notice().is_none() || down.len() > 1, "{context}");
         }
     }
     let strict = free_play(1, &[("mode", "strict")]).reduce(Action::in_turn(Preset::Partition));
     assert!(
         strict
-            .notice
-            .clone()
+            .notice()
+            .cloned()
             .expect("a reason")
             .text
             .starts_with("c2 cannot write: without a sloppy quorum")

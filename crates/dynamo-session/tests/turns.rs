@@ -4,8 +4,8 @@ mod exercises;
 mod tour;
 
 use dynamo_core::{ClientId, NodeId, RequestId};
-use dynamo_session::document::player::Speed;
 use dynamo_session::host::{self, Reported};
+use dynamo_session::playback::Speed;
 use dynamo_session::session::{
     Action, Clock, Jump, Merge, Navigate, Select, Session, Stored, Transport, UserInput,
 };
@@ -103,7 +103,7 @@ fn the_picture_reaches_the_last_of_any_number_of_clicks_within_one_and_a_half_se
     for click in [Crash(N3), Put(1), Conflict, Restart(N3), Get(2)].repeat(2) {
         let next = press(&session, click);
         assert_eq!(next.playhead(), session.playhead(), "the picture does not jump");
-        assert!(frames(&next).is_sorted_by_key(Session::playhead));
+        assert!(frames(&next).is_sorted_by_key(|session| session.playhead()));
         assert!(!waited(&next, 1_500).player.is_lagging());
         assert!(!next.reduce(Clock::Still).player.is_lagging());
         session = waited(&next, 200);
@@ -161,14 +161,14 @@ fn a_race_happens_only_where_it_is_aimed_at() {
 fn while_clicks_wait_the_picture_takes_turns_too() {
     let waiting = press(&mid_put(), Crash(N3));
     let again = waiting.reduce(Action::on_ring(Command::Crash(N3)));
-    assert_eq!((script(&again), &again.notice), (script(&waiting), &None));
+    assert_eq!((script(&again), &again.notice()), (script(&waiting), &None));
     let other = waiting.reduce(Action::on_ring(Command::Crash(N2)));
     assert_eq!(other.document.tree, patient(&[Put(1), Crash(N3), Crash(N2)]).document.tree);
     let message = *view(&waiting).flights.keys().next().expect("a message in flight");
     for impossible in [Action::Now(UserInput::Hold(message)), command("pause n3")] {
         let dropped = waiting.reduce(impossible);
         assert_eq!((script(&dropped), dropped.playhead()), (script(&waiting), waiting.playhead()));
-        assert!(dropped.notice.clone().is_some_and(|notice| notice.is_error));
+        assert!(dropped.notice().cloned().is_some_and(|notice| notice.is_error));
     }
 }
 

@@ -46,7 +46,7 @@ fn shown(session: &Session) -> String {
 
 /// The suggestion for a request, and what its replay shows.
 fn suggested(session: &Session, request: &str) -> (String, String) {
-    let choice = session.find_replay(&question(session, request)).expect("a suggestion");
+    let choice = session.document.suggestion(&question(session, request)).expect("a suggestion");
     (choice.clause, shown(&replayed(session, &choice.what_if)))
 }
 
@@ -81,10 +81,10 @@ fn under_traffic_it_has_the_same_menu_and_compares_on_one_clock() {
     );
     let what_if = choice(&session, "c9.1", "W had been 3").what_if;
     let compared = session.reduce(Replaying::Open(what_if));
-    assert!(compared.replay().is_none() && compared.document.comparison.is_some());
+    assert!(compared.overlays.replay().is_none() && compared.document.comparison.is_some());
     assert_eq!(script(&compared), script(&session));
     assert_says(
-        &compared.notice.clone().expect("a notice").text,
+        &compared.notice().cloned().expect("a notice").text,
         "c9’s request has the same result",
     );
 }
@@ -122,7 +122,7 @@ fn the_replay_opens_at_the_request_and_says_whether_it_differs() {
     assert_says(&strict("c1.2"), "Your result changes: put B. In the replay, the put timed out");
     assert_says(&strict("c1.3"), "Your result changes: c1 get. In the replay, the get failed");
     assert_eq!(suggested(&session, "c1.2").0, "the quorum had been strict");
-    assert_eq!(session.find_replay(&question(&session, "c1.1")), None);
+    assert_eq!(session.document.suggestion(&question(&session, "c1.1")), None);
 }
 
 #[test]
@@ -193,11 +193,11 @@ fn a_merge_reports_a_wrong_w() {
         let typed = session.reduce(Action::Merge(Merge::Options(form.put_options(3))));
         typed.reduce(Action::Merge(Merge::Open(id(&session, "c1.2"))))
     };
-    assert!(merge("3").selection.merging.is_some());
+    assert!(merge("3").overlays.merging().is_some());
     let refused = merge("9");
-    assert!(refused.selection.merging.is_none());
+    assert!(refused.overlays.merging().is_none());
     assert_says(
-        &refused.notice.clone().expect("an error").text,
+        &refused.notice().cloned().expect("an error").text,
         "W must be a whole number from 1 to N = 3.",
     );
 }

@@ -11,8 +11,8 @@ use std::rc::Rc;
 use dynamo_analysis::pick::Pick;
 use dynamo_check::diagnosis::{Cause, Conflict, diagnose};
 use dynamo_explain::walkthrough::{State, Story, Walkthrough};
-use dynamo_session::selection::panel::Panel;
-use dynamo_session::selection::why::{self, Answer};
+use dynamo_session::overlays::Panel;
+use dynamo_session::overlays::why::Answer;
 use dynamo_session::session::{Explain, Select, Session, Transport};
 use dynamo_session::tool::Tool;
 use dynamo_session::trace::findings::{Confirmation, Findings};
@@ -29,7 +29,7 @@ fn ask(session: &Session, request: &str) -> Session {
 }
 
 fn answer(session: &Session) -> Answer {
-    why::open(&session.document.run, &session.selection).expect("an explanation").answer.clone()
+    session.explanation().expect("an explanation").answer.clone()
 }
 
 fn steps(session: &Session) -> Rc<Walkthrough> {
@@ -111,7 +111,7 @@ fn keys_follow_the_list_and_change_only_the_ring() {
     assert!(view(&reading).nodes[&dynamo_core::NodeId(3)].replica(&first.started.key).is_some());
     assert_eq!(reading.reduce(Explain::Turn(Way::Forward)).selection, reading.selection);
     let closed = reading.reduce(Transport::Page(Way::Forward));
-    assert_eq!((closed.selection.panel(), closed.playhead()), (Panel::View, session.playhead()));
+    assert_eq!((closed.panel(), closed.playhead()), (Panel::View, session.playhead()));
 }
 
 #[test]
@@ -124,7 +124,7 @@ fn selecting_a_request_neither_pauses_nor_seeks_until_a_step_is_selected() {
     assert!(!first.player.is_playing() && first.playhead() < playing.playhead());
     assert_eq!(first.reduce(Explain::Step(6)).playhead(), first.playhead(), "there was no handoff");
     let closed = first.reduce(Select::Close);
-    assert_eq!((closed.selection.panel(), closed.playhead()), (Panel::View, playing.playhead()));
+    assert_eq!((closed.panel(), closed.playhead()), (Panel::View, playing.playhead()));
 }
 
 #[test]
@@ -144,7 +144,7 @@ fn siblings_are_answered_at_once_and_name_a_fault_only_after_its_replay() {
     let rest = ["c1 put basket b via n1", "heal", "c1 get basket r=3"];
     let draft = ask(&after_all(&clicked(&STALE), &rest), "c1.3");
     let selected = |session: &Session| {
-        let index = session.selection.why.as_ref().and_then(|asked| asked.step).expect("a step");
+        let index = session.overlays.why().and_then(|asked| asked.step).expect("a step");
         story(session).steps[index].title.clone()
     };
     assert_says(&selected(&draft), "c1’s get uses");
@@ -174,7 +174,7 @@ fn a_finding_opens_as_its_explanation_does() {
 #[test]
 fn the_size_of_the_log_is_not_that_of_the_views() {
     let log = clicked(&[]).reduce(Select::Enlarge(false)).reduce(Select::Tool(Some(Tool::Log)));
-    assert!(!log.selection.is_tool_shrunk);
+    assert!(!log.overlays.is_tool_shrunk());
     assert_eq!(log.reduce(Select::Enlarge(true)).selection.enlarged, Some(false));
 }
 
@@ -324,7 +324,7 @@ fn steps_that_were_never_reached_share_a_row_and_keep_their_numbers() {
         assert_eq!(answer(&reading).rows(), [0..1, 1..2, 2..7], "{mode}");
         for index in 0..7 {
             reading = reading.reduce(Explain::Turn(Way::Forward));
-            assert_eq!(reading.selection.why.as_ref().and_then(|asked| asked.step), Some(index));
+            assert_eq!(reading.overlays.why().and_then(|asked| asked.step), Some(index));
         }
     }
 }

@@ -32,8 +32,9 @@ use dynamo_session::course::loose_notes::LooseNote;
 use dynamo_session::course::outline::StepRole;
 use dynamo_session::course::study::Reader;
 use dynamo_session::document::activity::Activity;
+use dynamo_session::notices::Unstored;
 use dynamo_session::session::{
-    Action, Author, Branching, Navigate, Select, Session, Touring, Transport, Unstored,
+    Action, Author, Branching, Navigate, Select, Session, Touring, Transport,
 };
 use dynamo_session::storage::library::{DocumentStatus, Scope, Storage};
 use dynamo_session::storage::workspace::Arrival;
@@ -138,7 +139,7 @@ fn a_full_storage_is_reported_and_catches_up_when_there_is_room() {
     assert_eq!(tab.command(PUT).command("crash n1").notice(), Unstored::Run.warning());
     assert_eq!(tab.reload(Arrival::Reload).notice(), Unstored::Run.warning());
     assert_eq!(titles(&tab.another()), ["New", "Old"]);
-    let dismiss = Action::DismissNotice(tab.session.notice.as_ref().unwrap().number);
+    let dismiss = Action::DismissNotice(tab.session.notice().unwrap().number);
     assert_eq!(tab.act(dismiss).command("crash n2").notice(), "");
     let list = tab.list();
     assert_eq!(list[0].status, DocumentStatus::Unstored);
@@ -198,7 +199,7 @@ fn a_trial_returns_to_the_latest_list() {
     let trial =
         tab.act(Navigate::FreePlay).command(PUT).change(|it| it.trial().unwrap()).session.handle();
     let tree = tab.act(Navigate::FreePlay).command(PUT).session.document.tree.clone();
-    assert!(!tab.act(Navigate::Revisit(lesson)).session.is_trial());
+    assert!(!tab.act(Navigate::Revisit(lesson)).session.document.is_trial());
     assert_eq!(
         tab.act(Navigate::Revisit(trial)).act(Navigate::EndTrial).session.document.tree,
         tree
@@ -223,7 +224,10 @@ fn an_exercise_outlasts_its_step() {
         !moved.reduce(Author::DeleteNote(Box::new(loose[0].clone()))).text().contains("Deliver")
     );
     let back = moved.with_move(0, Way::Forward).unwrap();
-    assert_eq!(back.outline().items[4].question, list.outline().items[4].question);
+    assert_eq!(
+        back.document.outline().items[4].question,
+        list.document.outline().items[4].question
+    );
     assert_eq!(LooseNote::all(&back.document.run), []);
 }
 

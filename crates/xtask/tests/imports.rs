@@ -21,10 +21,11 @@ const LAYERS: [&[&str]; 6] = [
 ];
 
 /// The modules of the session. Each imports only those before it.
-const SUBJECTS: [&str; 17] = [
+const SUBJECTS: &[&str] = &[
     "words",
     "tool",
     "trace",
+    "notices",
     "commands",
     "status",
     "merge",
@@ -32,6 +33,13 @@ const SUBJECTS: [&str; 17] = [
     "tour",
     "course",
     "document",
+    "overlays",
+    "playback",
+    "viewing",
+    "navigation",
+    "teaching",
+    "input",
+    "touring",
     "session",
     "storage",
     "shown",
@@ -40,6 +48,9 @@ const SUBJECTS: [&str; 17] = [
     "address",
     "store",
 ];
+
+/// The most methods that `Session` may have, with those that it lends from `Playback`.
+const MOST_SESSION_METHODS: usize = 160;
 
 #[test]
 fn imports_point_down() {
@@ -59,12 +70,44 @@ fn the_folders_of_the_session_import_one_way() {
     let place =
         |module: &str| SUBJECTS.iter().position(|it| *it == top(module)).expect("a listed folder");
     let imports = imports(SESSION);
-    assert!(imports["session"].contains("document::player"));
+    assert!(imports["session"].contains("playback"));
     for (module, used) in &imports {
         for other in used {
             assert!(place(other) <= place(module), "{module} imports {other}");
         }
     }
+}
+
+/// A method of `Session` in an owner's folder would hide a cycle from the test above.
+#[test]
+fn only_the_reducer_implements_the_session_and_no_owner_names_it() {
+    let place = |name| SUBJECTS.iter().position(|it| *it == name);
+    for (module, code) in &modules(SESSION) {
+        let names_session = code.split(|c: char| !c.is_alphanumeric()).any(|it| it == "Session");
+        if module != "lib" && place(top(module)) < place("session") {
+            assert!(!names_session, "{module} names Session");
+        }
+        let implements_session = code.contains("impl Session");
+        assert!(!implements_session || top(module) == "session", "{module} implements Session");
+    }
+}
+
+/// The methods in the blocks `impl NAME` of a module, whose lines begin with `prefix`.
+fn count_methods(code: &str, name: &str, prefix: &str) -> usize {
+    let heading = format!("impl {name} {{");
+    let blocks = code.split(&heading).skip(1).filter_map(|rest| rest.split("\n}").next());
+    let is_method = |line: &&str| line.starts_with(prefix) && line.contains("fn ");
+    blocks.flat_map(str::lines).filter(is_method).count()
+}
+
+#[test]
+fn the_session_stays_short() {
+    let modules = modules(SESSION);
+    let own: usize = modules.values().map(|code| count_methods(code, "Session", "    ")).sum();
+    let lent: usize =
+        modules.values().map(|code| count_methods(code, "Playback", "    pub fn")).sum();
+    assert!(own > 0 && lent > 0, "no method was recognized");
+    assert!(own + lent <= MOST_SESSION_METHODS, "{own} methods of its own, and {lent} of Playback");
 }
 
 #[test]

@@ -3,7 +3,7 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use dynamo_session::document::player::STILL_FRAME;
+use dynamo_session::playback::STILL_FRAME;
 use dynamo_session::session::Clock;
 use gloo_render::{AnimationFrame, request_animation_frame};
 use gloo_timers::callback::Interval;

@@ -142,7 +142,7 @@ pub(crate) async fn poster(session: &Session, diagrams: Diagrams, slicer: &Slice
         if has_time { session.clone() } else { cover::of_session_in_slices(session, slicer).await };
     let sight = RingData::of(&session, session.playhead());
     let diagram = session.selection.view.and_then(|view| diagrams(view, &sight, (WIDTH, 360.0)));
-    if session.selection.why.is_none()
+    if session.overlays.why().is_none()
         && let Some(both_runs) = pair(&session)
         && let Some(styled) = written_out(&both_runs, slicer).await
     {

@@ -92,7 +92,7 @@ pub(crate) fn resumed(
     workspace: &mut Workspace,
     with_address: fn(Session) -> Session,
 ) -> Session {
-    let section = begun.selection.tool;
+    let section = begun.overlays.tool();
     let hash = location::hash();
     if navigation_type().as_deref() == Some("back_forward") {
         backups::restore();
@@ -168,14 +168,14 @@ fn stored_merge() -> Option<(RequestId, Rc<Draft>)> {
 /// Restores the typed fields, and stores run and fields when the page is hidden or closes.
 #[hook]
 pub(crate) fn use_reload(session: &Rc<Session>, dispatch: &Dispatch) {
-    // The fields of a tool or of the merge form exist once it is open, which renews the selection.
+    // The fields of a tool or of the merge form exist once it is open, which renews the overlays.
     let waiting = use_mut_ref(|| {
         let conflict = storage::read_here(CONFLICT).filter(|_| is_resumed());
         dispatch.send(DialogChange::ConflictDraft(conflict.unwrap_or_default()));
         let typed = storage::read_here(TYPED).filter(|_| is_resumed()).unwrap_or_default();
         typed.lines().map(String::from).collect::<Vec<_>>()
     });
-    use_effect_with(Rc::as_ptr(&session.selection), {
+    use_effect_with((Rc::as_ptr(&session.selection), Rc::as_ptr(&session.overlays)), {
         let waiting = waiting.clone();
         move |_| {
             let lines = waiting.take();
@@ -194,7 +194,7 @@ pub(crate) fn use_reload(session: &Rc<Session>, dispatch: &Dispatch) {
         storage::keep_here(MODE, &format!("{}{}", session.mode().name(), Screen::of(&session)));
         storage::keep_here(STEPS, "");
         storage::keep_here(ADDING, &session.adding_after().is_some().to_string());
-        let merge = session.selection.merging.as_ref();
+        let merge = session.overlays.merging();
         let merge = merge.map(|it| format!("{}\n{}", it.read, it.draft.print()));
         storage::keep_here(MERGE, &merge.unwrap_or_default());
         storage::keep_here(CONFLICT, &dispatch.dialogs().conflict_draft);

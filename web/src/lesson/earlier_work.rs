@@ -21,7 +21,7 @@ const ADVICE: &str = "This device has work on this assignment. If it is not your
 
 /// The question, unless a gallery covers its lesson.
 pub(crate) fn question(dispatch: &Dispatch, session: &Session) -> Option<Rc<ResumeQuestion>> {
-    if session.selection.tool.is_some_and(|tool| tool.is_full_width()) {
+    if session.overlays.tool().is_some_and(|tool| tool.is_full_width()) {
         return None;
     }
     dispatch.workspace().homework.question(session)

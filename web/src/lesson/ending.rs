@@ -118,7 +118,7 @@ fn hand_in_place(
     credit: Option<Credit>,
 ) -> Option<Place> {
     let session = dispatch.session();
-    if credit != Some(Credit::Private) || study.tasks.is_empty() || session.is_trial() {
+    if credit != Some(Credit::Private) || study.tasks.is_empty() || session.document.is_trial() {
         return None;
     }
     // In the page's own course, most readers have no teacher, and go on to the next lesson.

@@ -24,7 +24,7 @@ pub(crate) fn feedback(session: &Session, dispatch: &Dispatch) -> Html {
     if !study.is_at_exercise()
         || !has_moved
         || session.reading().is_revealing()
-        || session.is_step_over()
+        || session.reading().is_step_over()
     {
         return html! {};
     }

@@ -52,7 +52,7 @@ fn withheld(session: &Session, deck: &Deck<'_>, dispatch: &Dispatch) -> Html {
 
 /// The number of the slide, and its branch.
 pub(crate) fn position(session: &Session) -> String {
-    let branch = session.presentation.branch().map(|name| format!("Branch “{name}”"));
+    let branch = session.presentation().branch().map(|name| format!("Branch “{name}”"));
     Vec::from_iter(branch.into_iter().chain(session.slide_number())).join(" · ")
 }
 

@@ -15,7 +15,7 @@ use crate::stage::captions::narration;
 
 /// What is open, before the name of the page.
 fn title(session: &Session) -> String {
-    let tool = session.selection.tool.filter(|it| it.is_full_width());
+    let tool = session.overlays.tool().filter(|it| it.is_full_width());
     let subject = match (tool, session.document.study(), session.chapter()) {
         (Some(tool), ..) => tool.name().into(),
         (_, Some(study), _) => match study.lesson.steps.get(study.step) {
@@ -41,7 +41,7 @@ pub(crate) fn use_access(session: &Rc<Session>, shown: &Shown) -> Html {
         shown.run.index().steps.over(player.playhead()),
         (session.document.opened, session.document.study().map(|it| it.step)),
         Rc::as_ptr(&session.selection),
-        session.notice.as_ref().map(|it| it.number),
+        session.notice().map(|it| it.number),
     );
     use_effect_with(state, {
         let session = session.clone();

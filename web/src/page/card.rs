@@ -3,8 +3,8 @@
 use dynamo_analysis::overview::Tab;
 use dynamo_analysis::pick::Pick;
 use dynamo_core::NodeId;
-use dynamo_session::selection::panel::Panel;
-use dynamo_session::selection::why::WhySubject;
+use dynamo_session::overlays::Panel;
+use dynamo_session::overlays::why::WhySubject;
 use dynamo_session::session::{Action, Select, Session};
 use dynamo_session::shown::Shown;
 use dynamo_sim::Command;
@@ -34,16 +34,16 @@ pub(crate) fn card(
         return selection_bar(shown, false);
     }
     let is_beside = regions.side == Some(Part::Card);
-    let subject = session.selection.why.as_ref().map(|asked| &asked.subject);
+    let subject = session.overlays.why().map(|asked| &asked.subject);
     let is_in_story = matches!(subject, Some(WhySubject::Request { story: Some(_), .. }));
-    let beneath = match session.selection.panels().nth(1) {
+    let beneath = match session.overlays.panels(&session.selection).nth(1) {
         _ if is_in_story => Some("Explanation"),
         Some(Panel::Inspector) => None,
         _ if is_beside && wanted.is_staged => Some("Ring"),
         Some(Panel::Tool(tool)) if regions.find(|part| matches!(part, Part::Tool(_))).is_none() => {
             Some(tool.name())
         }
-        _ if is_beside || session.selection.has_whole_view() => wanted.view.map(Tab::label),
+        _ if is_beside || session.overlays.has_whole_view() => wanted.view.map(Tab::label),
         _ => None,
     };
     html! { if wanted.has_card() { <Card shown={shown.clone()} {beneath} {size} /> } }

@@ -40,11 +40,11 @@ pub(crate) fn desk(
     let after = html! { <div class="desk-after" data-say="off">{ views }{ totals.unwrap_or_default() }</div> };
     html! {
         <>
-            if session.is_trial() {
+            if session.document.is_trial() {
                 <p class="trial">{ "Student view" }{ tag::button("button", "Back to the steps", dispatch.callback::<MouseEvent>(Navigate::EndTrial)) }</p>
             }
             if let Some(study) = session.document.study().cloned() {
-                <StepPanel results={session.results(&study)} {study} is_aside={!is_lesson} is_over={session.is_step_over()} {is_playing} credit={Credit::Private} after={after.clone()}>
+                <StepPanel results={session.results(&study)} {study} is_aside={!is_lesson} is_over={session.reading().is_step_over()} {is_playing} credit={Credit::Private} after={after.clone()}>
                     { exercise::controls(session, shown, dispatch) }
                 </StepPanel>
             }

@@ -134,7 +134,7 @@ fn source(session: &Session, editor: &Open) -> String {
     let template =
         || dynamo_lessons::source(&dynamo_lessons::syllabus().first()?.lessons.first()?.name);
     let lesson = match editor {
-        Open::Markdown => return session.markdown(),
+        Open::Markdown => return session.document.markdown(),
         Open::Lesson => document.study().and_then(|it| it.source()).or(template()),
         _ => document.custom_lesson().and_then(|it| it.source()),
     };

@@ -48,11 +48,11 @@ pub(crate) fn Figure(FigureProps { session, caption }: &FigureProps) -> Html {
     sight.pick = sight.overlapped().map(Pick::Request);
     sight.magnifier = Magnifier::of(session, stage_room::get());
     sight.quorums = shown.quorums();
-    sight.is_asking = session.awaits_prediction();
+    sight.is_asking = session.reading().awaits_prediction();
     let view = shown.tab(session.selection.view);
     let caption = caption.clone().or_else(|| sight.caption(session.caption()).map(Html::from));
     // A view that the question has not chosen could answer it.
-    let has_view = session.selection.view.is_some() || !session.awaits_prediction();
+    let has_view = session.selection.view.is_some() || !session.reading().awaits_prediction();
     let is_wide = session.selection.enlarged.unwrap_or(shown.step_view.takes_stage);
     html! {
         <figure class={classes!("paper-picture", is_wide.then_some("is-wide"))}>

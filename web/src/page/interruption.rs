@@ -1,6 +1,7 @@
 //! The bar of a presentation that waits while the lecturer tries something.
 
-use dynamo_session::session::{Interruption, Origin, Presenting, Session};
+use dynamo_session::session::{Presenting, Session};
+use dynamo_session::teaching::{Interruption, Origin};
 use yew::prelude::*;
 
 use crate::kit::icons::Icon;
@@ -9,7 +10,7 @@ use crate::state::store::Dispatch;
 
 /// What is open, the way back to the slide, and the way out.
 pub(crate) fn bar(session: &Session, dispatch: &Dispatch) -> Html {
-    let Some(Interruption { slide, origin }) = session.presentation.interruption() else {
+    let Some(Interruption { slide, origin }) = session.presentation().interruption() else {
         return html! {};
     };
     let end = match origin {

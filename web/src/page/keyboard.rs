@@ -3,7 +3,8 @@
 
 use std::iter::successors;
 
-use dynamo_session::session::{Action, Branching, Explain, Layer, Select, Session, Transport};
+use dynamo_session::overlays::Layer;
+use dynamo_session::session::{Action, Branching, Explain, Select, Session, Transport};
 use dynamo_session::trace::order::Way;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent};

@@ -1,7 +1,8 @@
 //! The last notice. Notices about failures stay until they are dismissed, others disappear.
 
 use dynamo_session::course::results::Results;
-use dynamo_session::session::{Action, Notice, Select, Session, Unstored};
+use dynamo_session::notices::{Notice, Unstored};
+use dynamo_session::session::{Action, Select, Session};
 use dynamo_session::storage::homework::Keeping;
 use dynamo_session::tool::Tool;
 use gloo_timers::callback::Timeout;
@@ -82,7 +83,8 @@ pub(crate) fn Notices(props: &NoticesProps) -> Html {
 #[hook]
 pub(crate) fn use_unstored_progress(session: &Session) {
     let (dispatch, warned) = (use_dispatch(), use_mut_ref(|| None));
-    let study = session.document.study().filter(|_| !session.is_trial() && !session.is_lecture());
+    let study =
+        session.document.study().filter(|_| !session.document.is_trial() && !session.is_lecture());
     use_effect_with(study.map(|study| (study.id.clone(), session.results(study))), move |now| {
         let is_homework_refused = dispatch.workspace().homework.keeping() != Keeping::Device;
         let is_refused = storage::take_refusal() || is_homework_refused;

@@ -3,7 +3,7 @@
 
 use dynamo_analysis::overview::Tab;
 use dynamo_analysis::pick::Pick;
-use dynamo_session::selection::panel::Panel;
+use dynamo_session::overlays::Panel;
 use dynamo_session::session::Session;
 use dynamo_session::shown::Shown;
 use dynamo_session::tool::Tool;
@@ -62,10 +62,10 @@ impl Desk {
             };
         }
         let has_ring = study.problem().is_some_and(|problem| problem.figure.is_some());
-        if has_ring && session.reading().is_asking() {
+        if has_ring && session.is_asking() {
             return Desk::RingProblem;
         }
-        if session.awaits_prediction() && !session.player.is_playing() {
+        if session.reading().awaits_prediction() && !session.player.is_playing() {
             return Desk::Question;
         }
         if study.is_at_exercise() { Desk::Exercise } else { Desk::Lesson }

@@ -122,7 +122,7 @@ fn use_entrance(session: &Session, shown: &Shown, is_still: bool) -> Html {
     let entrance = use_memo(summarized, |summarized| {
         html! {
             <>
-                if summarized.is_exercise && !session.is_step_over() { { skip::links(&[skip::REQUEST]) } }
+                if summarized.is_exercise && !session.reading().is_step_over() { { skip::links(&[skip::REQUEST]) } }
                 <div class="ring-summary" role="img" tabindex="-1" aria-label={summary(shown)} />
             </>
         }
@@ -145,7 +145,7 @@ fn captions(session: &Session, shown: &Shown, is_still: bool) -> Html {
 fn aside(session: &Session, surface: Surface, dispatch: &Dispatch) -> Html {
     // A small window compares in the chart alone, so the exit does not belong to the second ring.
     // An explanation has its own exit, and needs the room for its ring.
-    if surface.tools && session.document.comparison.is_some() && session.selection.why.is_none() {
+    if surface.tools && session.document.comparison.is_some() && session.overlays.why().is_none() {
         let stop = dispatch.callback::<MouseEvent>(Branching::Part);
         let adopt = dispatch.callback::<MouseEvent>(Replaying::Adopt);
         // An example is about both of its runs.
@@ -160,7 +160,7 @@ fn aside(session: &Session, surface: Surface, dispatch: &Dispatch) -> Html {
         };
     }
     if surface.commands
-        && session.notice.is_none()
+        && session.notice().is_none()
         && let Some(label) = session.race_offer()
     {
         let avoid = dispatch.callback::<MouseEvent>(Action::AvoidRace);

@@ -41,7 +41,7 @@ pub(crate) struct Now {
 
 /// The same at every moment while no tool is open, so that none is drawn again.
 pub(crate) fn now(session: &Session) -> Now {
-    match session.selection.tool {
+    match session.overlays.tool() {
         Some(_) => Now {
             playhead: session.playhead(),
             is_playing: session.player.is_playing(),

@@ -12,7 +12,7 @@ use dynamo_analysis::pick::Pick;
 use dynamo_core::RequestId;
 use dynamo_explain::phrases::flags::anomaly_title;
 use dynamo_explain::walkthrough::Walkthrough;
-use dynamo_session::selection::why::{self, Answer, Asked, WhySubject};
+use dynamo_session::overlays::why::{self, Answer, Asked, WhySubject};
 use dynamo_session::shown::Shown;
 use dynamo_session::shown::phrase::verb;
 use dynamo_session::words::text;

@@ -71,13 +71,13 @@ fn warnings(session: &Session, dispatch: &Dispatch) -> Vec<String> {
     let mut all = session.unused_lines();
     all.extend(omissions::warnings(session, &dispatch.workspace()));
     let branch = session.document.tree.branch(session.document.place);
-    if let Some(branch) = branch.filter(|_| session.outline().has_questions()) {
+    if let Some(branch) = branch.filter(|_| session.document.outline().has_questions()) {
         all.push(format!(
             "This is the branch “{}”, which has its own link and results. Edit steps leads back to the original.",
             branch.name
         ));
     }
-    if session.selection.tool == Some(Tool::Laboratory) {
+    if session.overlays.tool() == Some(Tool::Laboratory) {
         all.push(BEHIND_THE_LABORATORY.into());
     }
     all.extend(session.unchecked_answers().iter().map(Predicted::request));

@@ -80,7 +80,7 @@ pub(crate) fn Tour(TourProps { shown, chapter, is_playing, after }: &TourProps) 
     let question = Option::as_ref(&suggestion).filter(|_| !is_over).map(|next| next.question);
     use_noted_progress(*chapter, is_over, question, session.has_only_looked());
     let place = (*chapter, is_over, question, session.has_only_looked());
-    let stored = use_memo((place, session.selection.tool), |_| progress::read());
+    let stored = use_memo((place, session.overlays.tool()), |_| progress::read());
     let (Some(it), Some(insight)) = (&*suggestion, insight) else {
         return Html::default();
     };

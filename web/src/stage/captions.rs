@@ -66,7 +66,7 @@ pub(crate) fn Captions(
 /// Whether a slide asks for a prediction. The caption is then that of the slide before, and one such
 /// as "C conflicts with B" would answer the question.
 pub(crate) fn is_withheld(session: &Session) -> bool {
-    session.is_lecture() && session.awaits_prediction()
+    session.is_lecture() && session.reading().awaits_prediction()
 }
 
 fn sentence(shown: &Shown, held: Option<EventId>) -> Option<String> {

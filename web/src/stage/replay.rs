@@ -21,7 +21,7 @@ const SIDE_BY_SIDE: f64 = 640.0;
 
 /// The open replay.
 pub(crate) fn comparison(session: &Rc<Session>) -> Html {
-    session.replay().cloned().map(|open| html! { <Replay {open} /> }).unwrap_or_default()
+    session.overlays.replay().cloned().map(|open| html! { <Replay {open} /> }).unwrap_or_default()
 }
 
 #[derive(PartialEq, Properties)]

@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use dynamo_session::selection::step_view::StepView;
-use dynamo_session::selection::why;
 use dynamo_session::session::Session;
 use dynamo_session::shown::Shown;
 use dynamo_session::shown::health::Report;
@@ -39,10 +38,11 @@ pub(crate) fn use_shown(session: &Session) -> Shown {
     cursor.replace(Some((run.clone(), now)));
     let events = run.events_at(session.playhead());
     let comparison = use_beside(session, &view, events);
-    let why = why::open(run, &session.selection);
+    let why = session.explanation();
     let step_view = use_step_view(session);
     let report = use_report(session, &step_view);
-    let merging = session.selection.merging.clone().filter(|it| why.is_none() && it.is_due(&view));
+    let merging =
+        session.overlays.merging().cloned().filter(|it| why.is_none() && it.is_due(&view));
     let status = use_mut_ref(Watch::default).borrow_mut().status(session, &view);
     Shown {
         tree: session.document.tree.clone(),
@@ -70,7 +70,7 @@ pub(crate) fn use_shown(session: &Session) -> Shown {
 #[hook]
 fn use_step_view(session: &Session) -> Rc<StepView> {
     let study = session.document.study().filter(|_| session.document.is_lesson());
-    let is_asking = session.awaits_prediction();
+    let is_asking = session.reading().awaits_prediction();
     let place = study.map(|it| (Rc::as_ptr(&it.lesson), session.document.opened, it.step));
     use_memo((place, is_asking), |_| StepView {
         is_asking,

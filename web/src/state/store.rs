@@ -6,7 +6,8 @@ use std::rc::Rc;
 
 use dynamo_session::address::history::{History, Window};
 use dynamo_session::host::queue::Queue;
-use dynamo_session::session::{Action, Notice, Select, Session};
+use dynamo_session::notices::Notice;
+use dynamo_session::session::{Action, Select, Session};
 use dynamo_session::storage::workspace::Workspace;
 use dynamo_session::store::dialogs::{DialogChange, Dialogs, Open};
 use dynamo_session::store::{Due, Message, QueueStep, Reply, Store};

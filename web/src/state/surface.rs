@@ -198,7 +198,7 @@ fn has_authors_text(session: &Session) -> bool {
 }
 
 fn is_editing_steps(session: &Session) -> bool {
-    session.selection.tool == Some(Tool::Steps) || session.adding_after().is_some()
+    session.overlays.tool() == Some(Tool::Steps) || session.adding_after().is_some()
 }
 
 /// Like [`Surface::of`], but renders the component again when presenting begins or ends.

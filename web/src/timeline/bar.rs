@@ -46,7 +46,7 @@ pub(crate) fn TimeBar(TimeBarProps { session, surface, chart_end }: &TimeBarProp
         Scale::Steps => (Some("is-steps"), true),
     };
     let is_first = surface.navigation && session.is_first_screen();
-    let is_editing = session.selection.tool == Some(Tool::Steps);
+    let is_editing = session.overlays.tool() == Some(Tool::Steps);
     // Each keeps its slot, or Yew would mount the bar again and lose its width.
     html! {
         <>

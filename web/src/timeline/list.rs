@@ -160,7 +160,7 @@ pub(crate) fn StepList(props: &StepListProps) -> Html {
                 if is_open {
                     if let Some(changed) = changed { { cautions::answer(&fields, changed, on_checked.clone()) } }
                     <QuestionForm fields={fields.clone()} outline={outline.clone()} run={run.clone()} {index} {defect} automatic={automatic.to_string()} />
-                    <Change fields={fields.clone()} {index} commands={session.step_commands(index)} document={session.handle()} step={session.document.step_id(index)} arrangement={item.arrangement} />
+                    <Change fields={fields.clone()} {index} commands={session.document.step_commands(index)} document={session.handle()} step={session.document.step_id(index)} arrangement={item.arrangement} />
                 }
             </li>
         }

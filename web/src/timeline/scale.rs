@@ -62,7 +62,7 @@ pub(crate) fn known_steps(session: &Session) -> usize {
         let is_slide = session.is_slide_copy() && !session.document.is_edited;
         return if is_slide { steps.over(now) } else { steps.all().len() };
     }
-    if !session.is_step_over() {
+    if !session.reading().is_step_over() {
         return steps.over(now);
     }
     // The lesson's step may end in the middle of one of the run's.

@@ -1,6 +1,6 @@
 //! The choice of the playback speed.
 
-use dynamo_session::document::player::Speed;
+use dynamo_session::playback::Speed;
 use dynamo_session::session::Transport;
 use yew::prelude::*;
 

@@ -16,8 +16,9 @@ use dynamo_sim::Moment;
 pub use entry::{HistoryEntry, Place};
 
 use super::options::Screen;
-use crate::session::layers::explanation::Explanation;
-use crate::session::{Action, Layer, Layers, Session};
+use crate::overlays::stored_why::StoredWhy;
+use crate::overlays::{Layer, Layers};
+use crate::session::{Action, Session};
 
 /// The history of a tab.
 pub trait Browser {
@@ -95,7 +96,7 @@ impl Entries {
 
         self.wanted.screen.clear();
         if !self.open.is_empty() {
-            self.wanted.screen = Screen::of_layers(Layers::of(session)).to_string();
+            self.wanted.screen = Screen::of_layers(session.stored_layers()).to_string();
         }
         is_led_by_browser || !self.is_written()
     }
@@ -253,7 +254,7 @@ fn reopened(session: &Session, kinds: &[Layer], screen: &str) -> Session {
 }
 
 /// Makes closing an explanation return to `playhead`, which may be after further commands.
-fn rebase_explanation(why: &mut Explanation, playhead: Moment) {
+fn rebase_explanation(why: &mut StoredWhy, playhead: Moment) {
     // The explanation still ends where it did, which by default is where it was first asked.
     why.until = why.until.or(why.asked_at);
     why.asked_at = Some(playhead);
@@ -262,7 +263,9 @@ fn rebase_explanation(why: &mut Explanation, playhead: Moment) {
 /// Whether only time has passed.
 fn is_next_frame(before: &Session, session: &Session) -> bool {
     let is_playing = before.player.is_playing() && session.player.is_playing();
-    is_playing && Rc::ptr_eq(&before.selection, &session.selection)
+    is_playing
+        && Rc::ptr_eq(&before.selection, &session.selection)
+        && Rc::ptr_eq(&before.overlays, &session.overlays)
 }
 
 /// What a step of a lesson or of the tour opens is no layer of the user's, and neither is what a

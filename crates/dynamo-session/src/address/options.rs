@@ -12,10 +12,11 @@ use strum::VariantArray;
 
 use crate::commands::what_if::WhatIf;
 use crate::commands::what_if::text::WORDS;
+use crate::document::Side;
 use crate::document::route::{Route, part, unknown};
+use crate::overlays::{Layer, Layers};
 use crate::selection::topic::Topic;
-use crate::selection::why::Side;
-use crate::session::{Action, Branching, Layer, Layers, Select, Session, Touring, Transport};
+use crate::session::{Action, Branching, Select, Session, Touring, Transport};
 use crate::tour::chapter::Chapter;
 use crate::trace::stops::script;
 use crate::words::text;
@@ -98,7 +99,7 @@ impl Screen {
             mode: Some(session.mode().name().into()),
             view: session.selection.view.map(Tab::name),
             period: session.selection.period.map(Period::link_name),
-            layers: Layers::of(session),
+            layers: session.stored_layers(),
         }
     }
 

@@ -4,7 +4,8 @@ use dynamo_sim::Script;
 use dynamo_sim::history::link::Link;
 
 use crate::document::route::{Route, part};
-use crate::session::{Action, Layers, Session};
+use crate::overlays::Layers;
+use crate::session::{Action, Session};
 use crate::words::ignored_parts;
 
 /// What a sentence, Markdown or a quotation leaves at the end of a link. A browser encodes some.
@@ -68,7 +69,7 @@ impl Repaired {
             return session;
         }
         let text = ignored_parts(&self.ignored);
-        match &session.notice {
+        match &session.notice() {
             Some(notice) if notice.is_error => session,
             Some(notice) if notice.percent.is_none() => {
                 session.reduce(Action::Fail(format!("{} {text}", notice.text)))

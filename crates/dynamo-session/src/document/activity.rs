@@ -1,6 +1,7 @@
-//! What is open. `session/activity.rs` moves through it, and `route.rs` gives it an address.
+//! What is open. `route.rs` gives it an address.
 
 use dynamo_explain::steps::notes::Note;
+use dynamo_lab::health::period::Period;
 use dynamo_sim::Script;
 use dynamo_sim::history::{BranchTree, Saved};
 
@@ -88,7 +89,16 @@ impl Activity {
         self.example()?.staging
     }
 
-    /// The look of the steps that remember none.
+    /// The period that the page counts until one is chosen. Built-in texts quote the figures of the
+    /// whole run.
+    pub(crate) fn default_period(&self) -> Period {
+        match self {
+            Activity::Own | Activity::Opened | Activity::Sandbox(_) => Period::Latest,
+            Activity::Chapter(..) | Activity::Example(_) | Activity::Lesson(_) => Period::WholeRun,
+        }
+    }
+
+    /// The mode and the view of the steps that remember none.
     pub fn base_arrangement(&self) -> Arrangement {
         let chapter = self.chapter().map(|it| it.row().mode);
         Arrangement::of(

@@ -10,6 +10,16 @@ use crate::trace::refusal::Refusal;
 use crate::trace::shared::SharedRun;
 use crate::words::text;
 
+/// The run that a question is about, while a run is compared with itself under another setting.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Side {
+    /// The user's run.
+    #[default]
+    Own,
+    /// The run under the other setting.
+    Variant,
+}
+
 /// The second run of a comparison.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Comparison {

@@ -4,14 +4,11 @@ use dynamo_sim::Moment;
 use dynamo_sim::history::Place;
 
 use super::Document;
-use crate::course::gradebook::Gradebook;
-use crate::course::study::Study;
 
 /// The reading of the open lesson at one moment. Without a lesson, every answer is no.
 #[derive(Clone, Copy)]
 pub struct Reading<'a> {
     pub(crate) document: &'a Document,
-    pub(crate) grades: &'a Gradebook,
     pub(crate) now: Moment,
 }
 
@@ -30,29 +27,9 @@ impl Reading<'_> {
         asks && study.prediction.is_none() && !is_shown
     }
 
-    /// Whether a practice problem is open and unanswered. Its run is loaded once it is answered.
-    pub fn is_asking(self) -> bool {
-        self.document.study().is_some_and(|study| self.grades.is_problem_open(study))
-    }
-
-    /// Whether there is no run to show: at an open problem, a set's results, or review questions.
-    pub(crate) fn is_text_only(self) -> bool {
-        let has_own_page =
-            |study: &Study| study.practice.is_some() || !study.lesson.questions.is_empty();
-        let is_review =
-            self.document.lesson().is_some_and(|study| study.is_at_review() && has_own_page(study));
-        let is_previewed = self.document.lesson().is_some_and(Study::is_at_previewed_text);
-        self.is_asking() || is_review || is_previewed
-    }
-
     /// Whether a slide shows its answer or a part of its solution.
     pub fn is_revealing(self) -> bool {
         self.document.study().is_some_and(|study| study.is_revealed)
-    }
-
-    /// Whether the lesson is at an exercise without a result. Later steps may show its solution.
-    pub(crate) fn is_before_solution(self) -> bool {
-        self.document.followed_lesson().is_some_and(|study| self.grades.is_exercise_open(study))
     }
 
     /// Whether the shown run is the student's own attempt at the open exercise.
@@ -61,13 +38,13 @@ impl Reading<'_> {
         self.document.followed_lesson().is_some_and(|study| study.attempt == Some(place))
     }
 
-    /// Whether a command now begins or continues that attempt, and not a solution that was shown.
+    /// Whether a command now begins or continues the student's attempt, and not a solution that was shown.
     pub(crate) fn extends_attempt(self) -> bool {
         self.has_attempt()
             || self.document.exercise().is_some() && self.document.place == Place::Trunk
     }
 
-    /// Whether that attempt has reached the goal.
+    /// Whether the student's attempt has reached the goal.
     pub(crate) fn has_solved(self) -> bool {
         self.has_attempt() && self.is_step_over()
     }

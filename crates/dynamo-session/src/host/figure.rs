@@ -32,7 +32,7 @@ pub fn is_unplayed(session: &Session) -> bool {
 /// Gives a run that has just been opened its poster, unless that could answer a question.
 pub fn with_poster(session: Session, hash: &str) -> Session {
     let is_wanted = part(hash, "t").is_none() && is_unplayed(&session) && !session.is_loading();
-    if !is_wanted || session.outline().has_questions() {
+    if !is_wanted || session.document.outline().has_questions() {
         return session;
     }
     let moment = cover::of_session(&session).playhead();

@@ -23,7 +23,7 @@ impl Arrangement {
         Arrangement { mode, view: None, enlarged: None }
     }
 
-    /// The same mode, with a view beside the stage.
+    /// This arrangement with a view beside the stage.
     pub const fn with(self, view: Tab) -> Arrangement {
         Arrangement { view: Some(view), ..self }
     }
@@ -33,7 +33,7 @@ impl Arrangement {
         let (played, steps) = (run.get(), run.index().steps.all());
         let noted = |step: &RunStep| Arrangement::noted(&Note::of(&played, steps, step), base);
         for step in steps[..=index].iter().rev() {
-            // One click can begin two requests, and notes its look on only one of them.
+            // One click can begin two requests, and notes its arrangement on only one of them.
             let began_together = |other: &&RunStep| {
                 [step.kind, other.kind] == [StepKind::Request; 2]
                     && other.start.time == step.start.time
@@ -55,12 +55,12 @@ impl Arrangement {
         (note.mode.is_some() || view.is_some()).then_some(arrangement)
     }
 
-    /// Makes a step's note ask for it.
+    /// Makes a step's note ask for this arrangement.
     pub fn note(self, note: &mut Note) {
         (note.mode, note.view) = (Some(self.mode), self.view.map(Tab::name).unwrap_or_default());
     }
 
-    /// The same, with the view on the stage.
+    /// This arrangement with its view on the stage.
     pub const fn enlarged(self) -> Arrangement {
         Arrangement { enlarged: Some(true), ..self }
     }

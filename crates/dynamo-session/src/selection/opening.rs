@@ -35,10 +35,9 @@ impl Selection {
         }
     }
 
-    /// Keeps the tool of the run that was open before, and its view if that suits the mode.
-    pub(crate) fn keep_panels(&mut self, before: &Selection) {
-        self.view = before.view.filter(|it| it.mode(self.mode) == self.mode);
-        self.tool = before.tool;
+    /// Keeps the view of the run that was open before, if it suits the mode.
+    pub(crate) fn keep_view(&mut self, before: &Selection) {
+        self.view = before.view.filter(|view| view.mode(self.mode) == self.mode);
     }
 }
 

@@ -24,7 +24,7 @@ impl Scheme {
         Scheme { versions: setup.config.versions, entries: setup.config.clock_pairs }
     }
 
-    /// The same script under this scheme.
+    /// A copy of a script that uses this scheme.
     pub fn apply(self, script: &Script) -> Script {
         let mut script = script.clone();
         let config = &mut script.setup.config;

@@ -75,8 +75,8 @@ impl Selection {
         Topic::of(self.arrangement())
     }
 
+    /// Switches to a topic at the moment `now`.
     pub(crate) fn show_topic(&mut self, topic: Topic, now: Moment) {
-        self.filling.clear();
         if topic == Topic::Gossip {
             self.entered = now;
         }
@@ -84,11 +84,12 @@ impl Selection {
             self.focus = Some(own);
         }
         if self.topic() == Topic::Merkle {
-            (self.view, self.enlarged) = (None, None);
+            self.view = None;
+            self.enlarged = None;
         }
         self.show_mode(topic.mode().unwrap_or(Mode::Key));
         if topic == Topic::Merkle {
-            self.show_view(Tab::Merkle);
+            self.view = Some(Tab::Merkle);
         }
     }
 

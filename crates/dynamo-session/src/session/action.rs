@@ -5,13 +5,20 @@ use std::rc::Rc;
 use dynamo_sim::{Command, Moment};
 
 use super::{
-    Author, Branching, Clock, Explain, Hosting, Jump, Layers, Merge, Navigate, Presenting,
-    Replaying, Select, Session, Stored, Touring, Transport, Unstored, UserInput,
+    Author, Branching, Clock, Explain, Hosting, Jump, Merge, Navigate, Presenting, Replaying,
+    Select, Session, Stored, Touring, Transport, UserInput,
 };
 use crate::course::results::Results;
 use crate::course::study::Reader;
+use crate::input::{branching, replaying};
+use crate::notices::Unstored;
+use crate::overlays::Layers;
 use crate::status::Remedy;
+use crate::teaching::attempt;
+use crate::trace::order::Way;
 use crate::trace::refusal::Refusal;
+use crate::viewing::explain;
+use crate::viewing::select::select;
 
 /// A change of the session.
 #[derive(Clone, Debug)]
@@ -19,7 +26,7 @@ use crate::trace::refusal::Refusal;
 pub enum Action {
     /// Gives commands at the moment on screen.
     Now(UserInput),
-    /// Gives them where the playing action comes to rest, as a button does.
+    /// Gives commands where the playing action comes to rest, as a button does.
     InTurn(UserInput),
     Navigate(Navigate),
     Transport(Transport),
@@ -77,7 +84,7 @@ pub(super) enum Interrupts {
     /// The search for an event to stop at.
     Search,
     /// What accompanies the playing action, because the playhead may move.
-    Transport,
+    Playback,
 }
 
 impl Action {
@@ -86,7 +93,7 @@ impl Action {
         Action::Now(input.into())
     }
 
-    /// Gives it in its turn.
+    /// Gives a command or a one-click action in its turn.
     pub fn in_turn(input: impl Into<UserInput>) -> Action {
         Action::InTurn(input.into())
     }
@@ -146,47 +153,49 @@ impl Action {
             // These interrupt playback themselves, once they have seen whether the picture moves.
             Now(_) | InTurn(_) | Transport(_) | Touring(_) => Interrupts::Search,
             Navigate(_) | Explain(_) | Branching(_) | Merge(_) | Read(_) | Presenting(_) | Undo
-            | Replaying(_) | Reopen(..) | Redo | AvoidRace | Jump(_) => Interrupts::Transport,
+            | Replaying(_) | Reopen(..) | Redo | AvoidRace | Jump(_) => Interrupts::Playback,
         }
     }
 }
 
 impl Session {
+    /// Hands an action to its owner.
     pub(super) fn apply(&mut self, action: Action) -> Result<(), Refusal> {
+        let offers = self.offers();
+        let Session { playback, navigation, teaching, tour, put_options, .. } = self;
         match action {
             Action::Now(input) => self.give_now(input)?,
             Action::InTurn(input) => self.give_in_turn(input)?,
             Action::Navigate(action) => self.navigate(action)?,
-            Action::Transport(action) => self.control_playback(action),
+            Action::Transport(action) => self.control_transport(action)?,
             Action::Clock(action) => self.follow_clock(action),
-            Action::Select(action) => self.select(action),
-            Action::Explain(action) => self.explain(action),
-            Action::Branching(action) => self.branch(action)?,
-            Action::Replaying(action) => self.control_replay(action)?,
+            Action::Select(action) => select(playback, action),
+            Action::Explain(action) => explain::apply(playback, action),
+            Action::Branching(action) => branching::apply(playback, navigation, action)?,
+            Action::Replaying(action) => replaying::apply(playback, navigation, action, offers)?,
             Action::Merge(action) => self.merge(action)?,
-            Action::Touring(action) => self.tour(action)?,
-            Action::Read(reader) => {
-                self.take_up_step();
-                self.read(reader);
+            Action::Touring(action) => tour.apply(playback, navigation, action, put_options)?,
+            Action::Read(action) => {
+                attempt::take_up_step(playback);
+                teaching.read(playback, navigation, action);
             }
-            Action::Presenting(action) => self.change_presentation(action),
+            Action::Presenting(action) => teaching.present(playback, navigation, action),
             Action::Author(action) => self.author(action)?,
-            Action::Jump(action) => self.jump(action),
+            Action::Jump(jump) => playback.jump(jump),
             Action::Hosting(action) => self.follow_host(action)?,
             Action::Stored(action) => self.follow_storage(action)?,
             Action::Reopen(layers, moment) => self.reopen(layers, moment),
-            Action::Undo => self.undo(),
-            Action::Redo => self.redo(),
+            Action::Undo => self.travel(Way::Back),
+            Action::Redo => self.travel(Way::Forward),
             Action::AvoidRace => self.avoid_race()?,
-            Action::Say(text) => self.say(text, false),
-            Action::Fail(text) => self.say(text, true),
-            Action::Warn(unstored) => self.warn_of(unstored),
-            Action::DismissNotice(number) => {
-                self.parts.notice.take_if(|notice| notice.number == number);
-                self.pending.loading.dismiss(number);
+            Action::Say(text) => playback.notices_mut().say(text),
+            Action::Fail(text) => playback.notices_mut().say_error(text),
+            Action::Warn(unstored) => playback.notices_mut().warn_of(unstored),
+            Action::DismissNotice(number) => playback.dismiss_notice(number),
+            Action::Restore(id, stored) => {
+                teaching.restore_results(playback, navigation, id, *stored)
             }
-            Action::Restore(id, stored) => self.restore_results(id, *stored),
-            Action::ForgetResults => self.forget_results(),
+            Action::ForgetResults => teaching.forget_results(playback, navigation),
         }
         Ok(())
     }

@@ -5,21 +5,17 @@ use dynamo_sim::history::Saved;
 
 use super::{Action, Interrupts, Navigate, Select, Session, Stored, Transport};
 use crate::course::loose_notes::LooseNote;
-use crate::course::outdated;
 use crate::course::outline::Outline;
 use crate::course::predicted::Predicted;
 use crate::course::study::Study;
 use crate::document::Identity;
-use crate::document::activity::Activity;
 use crate::document::file::extensible;
 use crate::document::unapplied::StepEdit;
+use crate::teaching::authoring;
 use crate::tool::Tool;
 use crate::trace::order::Way;
 use crate::trace::refusal::Refusal;
-use crate::words;
-
-/// A notice has room for so many warnings.
-const MOST_WARNINGS: usize = 2;
+use crate::viewing::select::select;
 
 /// An edit of the open document. A step is given by its index. An edit that `continues` the last
 /// one, as the next key in a field does, is reverted by the same Undo.
@@ -35,7 +31,7 @@ pub enum Author {
     Move(usize, Way),
     /// Has commands added after this step, or else at the playhead.
     AddSteps(Option<usize>),
-    /// Replaces the texts, questions and looks of the steps.
+    /// Replaces the texts, questions and arrangements of the steps.
     Outline { outline: Box<Outline>, continues: bool },
     /// Replaces the title and the description of the run.
     Title { title: String, description: String, continues: bool },
@@ -56,7 +52,7 @@ pub enum Author {
 impl Author {
     /// The action that makes a change to the outline of a session.
     pub fn outline(session: &Session, change: &dyn Fn(&mut Outline), continues: bool) -> Author {
-        let mut outline = Box::new(session.outline());
+        let mut outline = Box::new(session.document.outline());
         change(&mut outline);
         Author::Outline { outline, continues }
     }
@@ -71,87 +67,61 @@ impl Author {
             | Author::Title { .. }
             | Author::DeleteNote(_)
             | Author::ConfirmAnswer(_)
-            | Author::List(_) => Interrupts::Transport,
+            | Author::List(_) => Interrupts::Playback,
         }
     }
 }
 
 impl Session {
     pub(super) fn author(&mut self, action: Author) -> Result<(), Refusal> {
+        let Session { playback, navigation, teaching, .. } = self;
         match action {
-            Author::Commands(index, commands) => self.replace_commands(index, &commands)?,
-            Author::Type(index, edit) => self.type_in_step(index, edit),
-            Author::Move(index, way) => self.move_step(index, way),
-            Author::AddSteps(after) => self.begin_adding(after),
+            Author::Commands(index, commands) => {
+                authoring::replace_commands(playback, navigation, index, &commands)?
+            }
+            Author::Type(index, edit) => authoring::type_in_step(playback, navigation, index, edit),
+            Author::Move(index, way) => authoring::move_step(playback, navigation, index, way),
+            Author::AddSteps(after) => {
+                navigation.put_lesson_aside(playback);
+                playback.begin_adding(after);
+            }
             Author::Outline { outline, continues } => {
-                self.change_outline(&|old| old.clone_from(&outline), continues);
+                authoring::change_outline(
+                    playback,
+                    navigation,
+                    &|old| old.clone_from(&outline),
+                    continues,
+                );
             }
             Author::Title { title, description, continues } => {
-                self.set_title(&title, &description, continues);
+                authoring::set_title(playback, navigation, &title, &description, continues);
             }
-            Author::DeleteNote(note) => self.delete_note(&note),
-            Author::ConfirmAnswer(checked) => self.confirm_answer(&checked),
-            Author::List(saved) => self.open_list(*saved),
-            Author::Revise(identity) => *self.document_mut().identity_mut() = identity,
-            Author::ShowQuestions => self.show_questions(),
-            Author::ShowWarnings => self.show_warnings(),
+            Author::DeleteNote(note) => authoring::delete_note(playback, navigation, &note),
+            Author::ConfirmAnswer(checked) => {
+                playback.notices_mut().clear();
+                teaching.reminders_mut().forget(&playback.document, checked.outcome.question);
+            }
+            Author::List(saved) => authoring::open_list(playback, navigation, *saved),
+            Author::Revise(identity) => *playback.document_mut().identity_mut() = identity,
+            Author::ShowQuestions => {
+                let is_plain = playback.overlays.tool().is_none() && !playback.document.is_lesson();
+                if is_plain && playback.document.outline().has_questions() {
+                    select(playback, Select::Tool(Some(Tool::Steps)));
+                }
+            }
+            Author::ShowWarnings => authoring::show_warnings(playback),
         }
         Ok(())
     }
 
-    /// Starts a new document as a list of steps.
-    pub(super) fn begin_list(&mut self) {
-        self.reset_own();
-        self.select(Select::Tool(Some(Tool::Steps)));
-    }
-
-    /// Whether the list of steps is open, and edits the document itself.
-    fn has_list(&self) -> bool {
-        self.selection.tool == Some(Tool::Steps) && !self.document.is_lesson()
-    }
-
-    fn open_list(&mut self, saved: Saved) {
-        if self.has_list() {
-            let old = self.outline();
-            self.edit(saved);
-            self.change_outline(&|new| new.keep_unused(&old), true);
-        } else {
-            self.open(saved, Activity::Opened);
-        }
-        self.parts.notice.take_if(|it| it.is_error);
-        self.selection_mut().open_tool(Tool::Steps);
-    }
-
-    fn show_questions(&mut self) {
-        let is_list = self.selection.tool.is_none()
-            && !self.document.is_lesson()
-            && self.outline().has_questions();
-        if is_list {
-            self.select(Select::Tool(Some(Tool::Steps)));
-        }
-    }
-
-    fn show_warnings(&mut self) {
-        let Some(text) = self.document.custom_lesson().and_then(Study::source) else { return };
-        let mut parts = Vec::from_iter(outdated::of_markdown(text));
-        self.mark_as_authored();
-        let unused = self.unused_lines();
-        parts.extend(unused.iter().take(MOST_WARNINGS).cloned());
-        if unused.len() > MOST_WARNINGS {
-            parts.push(format!("Share lists all {} warnings.", unused.len()));
-        }
-        if !parts.is_empty() {
-            self.say(parts.join(" "), !unused.is_empty());
-        }
-    }
-
     /// The warnings about the open lesson file. Students get none.
     pub fn unused_lines(&self) -> Vec<String> {
-        let identity = self.document.identity;
-        let text = self.document.study().and_then(|study| study.text.as_deref());
-        text.filter(|_| identity.is_work || identity.has_source)
-            .map(words::unused_lines)
-            .unwrap_or_default()
+        authoring::unused_lines(&self.document)
+    }
+
+    /// The predictions whose answers the author has yet to check.
+    pub fn unchecked_answers(&self) -> Vec<Predicted> {
+        self.teaching.reminders().unchecked(&self.document)
     }
 
     /// The state in which the whole document is open, if this one shows only what students get of it.
@@ -160,23 +130,16 @@ impl Session {
         self.with_list(study.source()?)
     }
 
-    /// The lesson that the shown run makes, as Markdown.
-    pub fn markdown(&self) -> String {
-        self.outline().markdown(&self.document.run)
-    }
-
-    /// That lesson, as a student begins it.
+    /// The lesson that the shown run makes, as a student begins it.
     ///
     /// # Errors
     ///
     /// Why it is not ready for students, and the step that this is about.
     pub fn study_to_try(&self) -> Result<Study, (Option<usize>, String)> {
-        self.outline().obstacle(&self.document.run).map_or(Ok(()), Err)?;
-        let text = self.markdown();
-        Ok(Study::custom(&text, text.parse().map_err(|it| (None, format!("{it}")))?))
+        authoring::study_to_try(&self.document)
     }
 
-    /// Looks ahead to that lesson, as its author tries it.
+    /// The state in which the author tries the lesson that the shown run makes.
     ///
     /// # Errors
     ///
@@ -185,42 +148,26 @@ impl Session {
         Ok(self.reduce(Navigate::Trial(Box::new(self.study_to_try()?))))
     }
 
-    pub(super) fn begin_trial(&mut self, study: Study) {
-        let list = self.handle();
-        self.user.grades.forget(&study);
-        self.open_lesson(study, 0);
-        self.document_mut().identity_mut().trial_of = Some(list);
-    }
-
-    /// The step of that lesson that includes the selected step of the run.
+    /// The step of the run's lesson that includes the selected step of the run.
     pub fn selected_section(&self) -> usize {
-        self.current_step().map_or(0, |step| self.outline().section_of(step))
-    }
-
-    /// Whether an author is trying their lesson. The results are then not stored.
-    pub fn is_trial(&self) -> bool {
-        self.document.identity.trial_of.is_some() && self.document.study().is_some()
-    }
-
-    pub(super) fn end_trial(&mut self) {
-        if let Some(list) = self.document.identity.trial_of {
-            self.revisit(list);
-            self.selection_mut().open_tool(Tool::Steps);
-        }
+        self.current_step().map_or(0, |step| self.document.outline().section_of(step))
     }
 
     /// The state in which a lesson file is open as a list of steps, if the list can show all of it.
     /// A list that is open is edited.
     pub fn with_list(&self, text: &str) -> Option<Session> {
-        if self.is_trial() && self.document.study()?.source() == Some(text) {
+        if self.document.is_trial() && self.document.study()?.source() == Some(text) {
             return Some(self.reduce(Navigate::EndTrial));
         }
         let saved = extensible(Outline::script_of(text)?);
-        let is_edit = self.has_list();
+        let is_edit = authoring::has_list(self);
         let next = self.reduce(Author::List(Box::new(saved)));
         // Students may already have results for questions that were written by hand. Another layout
         // would give the lesson another hash, so such a file stays Markdown.
-        if !is_edit && !next.outline().graded.is_empty() && next.markdown() != text {
+        if !is_edit
+            && !next.document.outline().graded.is_empty()
+            && next.document.markdown() != text
+        {
             return None;
         }
         Some(next.reduce(Transport::GoTo(self.current_step().filter(|_| is_edit).unwrap_or(0))))
@@ -230,8 +177,8 @@ impl Session {
     /// returns there, unless the list cannot show it.
     pub fn with_markdown(&self, study: Study) -> Session {
         let text = study.text.clone().unwrap_or_default();
-        let has_list = self.has_list();
-        if has_list && *text == self.markdown() {
+        let has_list = authoring::has_list(self);
+        if has_list && *text == self.document.markdown() {
             return self.clone();
         } else if let Some(list) = has_list.then(|| self.with_list(&text)).flatten() {
             return list;

@@ -20,7 +20,7 @@ pub enum Hosting {
 impl Hosting {
     pub(super) fn interrupts(&self) -> Interrupts {
         match self {
-            Hosting::Input(_) => Interrupts::Transport,
+            Hosting::Input(_) => Interrupts::Playback,
             Hosting::Poster(_) | Hosting::HideBranches => Interrupts::Nothing,
         }
     }
@@ -29,15 +29,15 @@ impl Hosting {
 impl Session {
     pub(super) fn follow_host(&mut self, action: Hosting) -> Result<(), Refusal> {
         match action {
-            Hosting::Input(input) => self.enter_input(input)?,
-            Hosting::Poster(moment) => self.pending.poster = Some(moment),
-            Hosting::HideBranches => self.user.hides_branches = true,
+            Hosting::Input(input) => self.give_silently(input)?,
+            Hosting::Poster(moment) => self.playback.set_poster_moment(moment),
+            Hosting::HideBranches => self.hides_branches = true,
         }
         Ok(())
     }
 
     /// The state to draw in place of this one, until the first command, seek or playback.
     pub fn poster(&self) -> Option<Session> {
-        self.pending.poster.map(|moment| self.reduce(Jump::PauseAt(moment)))
+        self.poster_moment().map(|moment| self.reduce(Jump::PauseAt(moment)))
     }
 }

@@ -4,13 +4,15 @@ use std::rc::Rc;
 
 use dynamo_sim::history::{BranchTree, Saved};
 
-use super::{Action, Interrupts, Notice, Session};
+use super::{Action, Interrupts, Select, Session, Transport};
 use crate::course::results::Results;
 use crate::course::study::Study;
 use crate::document::Handle;
 use crate::document::labels::Labelling;
 use crate::document::step_ids::StepId;
 use crate::document::unapplied::StepEdit;
+use crate::notices::Notice;
+use crate::teaching::attempt;
 use crate::tour::prediction::StoredGuess;
 use crate::trace::refusal::Refusal;
 
@@ -20,7 +22,7 @@ use crate::trace::refusal::Refusal;
 pub enum Stored {
     /// Opens a stored run, which may be that of free play.
     Open { saved: Box<Saved>, is_own: bool },
-    /// The same after a reload. If the URL asks for another run, Undo leads to that run.
+    /// Opens the run that was open before a reload. If the URL asks for another run, Undo leads to that run.
     Resume { saved: Box<Saved>, is_own: bool },
     /// Gives an opened run the branches that the user has made of it before.
     Branches(Rc<BranchTree>),
@@ -45,19 +47,19 @@ pub enum Stored {
     MarkAsAuthored,
     /// Gives a step its unapplied edit, or none.
     StepEdit(StepId, Option<StepEdit>),
-    /// The same for an edit of version 0.2.6, by the index of its step.
+    /// Gives the step with this index an unapplied edit of version 0.2.6.
     OldStepEdit(usize, StepEdit),
     /// Names the versions as this text says.
     Labels(String),
     /// Adds the answers that the author has yet to check.
     Reminders(String),
-    /// The same from a text of version 0.2.2.
+    /// Adds the answers to check from a text of version 0.2.2.
     OldReminders(String),
     /// Shows a warning again, unless there is another notice.
     Warning(Notice),
     /// Turns the open lesson to a step, possibly with other problems.
     LessonAt(Box<Study>, usize),
-    /// The same for the study's own step, and without any results.
+    /// Turns the open lesson to the study's own step, without any results.
     LessonAfresh(Box<Study>),
     /// Answers the open step's prediction, and plays nothing.
     Prediction(Vec<usize>),
@@ -77,7 +79,7 @@ impl Stored {
             | Stored::LessonAt(..)
             | Stored::LessonAfresh(_)
             | Stored::Moves(_)
-            | Stored::Results { reopen_at: Some(_), .. } => Interrupts::Transport,
+            | Stored::Results { reopen_at: Some(_), .. } => Interrupts::Playback,
             _ => Interrupts::Nothing,
         }
     }
@@ -85,65 +87,110 @@ impl Stored {
 
 impl Session {
     pub(super) fn follow_storage(&mut self, action: Stored) -> Result<(), Refusal> {
+        let Session { playback, navigation, teaching, tour, .. } = self;
         match action {
-            Stored::Open { saved, is_own } => self.open_stored(*saved, is_own),
-            Stored::Resume { saved, is_own } => self.resume_stored(*saved, is_own),
-            Stored::Branches(tree) => self.document_mut().take_branches(tree),
-            Stored::Guess(guess) => self.restore_guess(guess),
-            Stored::OwnRun(saved) => self.shelve_as_own(*saved),
+            Stored::Open { saved, is_own } => {
+                teaching.end_lecture(playback, navigation);
+                navigation.open_stored(playback, *saved, is_own);
+            }
+            Stored::Resume { saved, is_own } => navigation.resume_stored(playback, *saved, is_own),
+            Stored::Branches(tree) => playback.document_mut().take_branches(tree),
+            Stored::Guess(guess) => tour.restore_guess(playback, navigation, guess),
+            Stored::OwnRun(saved) => navigation.shelve_as_own(*saved),
             Stored::Present { id, show } => self.present_stored(&id, *show),
-            Stored::LeaveCopy if self.document.identity.is_presented => self.end_lecture(),
-            Stored::LeaveCopy => self.end_interruption(),
-            Stored::Deleted(handle) => self.close_deleted(handle),
-            Stored::InPlaceOf(other) => self.take_place_of(&other),
-            Stored::ForgetUndo => self.trail.history = Rc::default(),
-            Stored::MarkAsWork => self.mark_as_work(),
-            Stored::MarkAsAuthored => self.mark_as_authored(),
-            Stored::StepEdit(id, edit) => self.document_mut().set_edit_of(id, edit),
+            Stored::LeaveCopy if playback.document.identity.is_presented => {
+                teaching.end_lecture(playback, navigation)
+            }
+            Stored::LeaveCopy => teaching.end_interruption(playback, navigation),
+            Stored::Deleted(handle) => navigation.close_deleted(playback, handle),
+            Stored::InPlaceOf(other) => {
+                playback.overlays_mut().restore_tool(other.overlays.tool());
+                navigation.take_place_of(&other.navigation);
+            }
+            Stored::ForgetUndo => navigation.forget_undo(),
+            Stored::MarkAsWork => playback.document_mut().identity_mut().is_work = true,
+            Stored::MarkAsAuthored => playback.document_mut().identity_mut().has_source = true,
+            Stored::StepEdit(id, edit) => playback.document_mut().set_edit_of(id, edit),
             Stored::OldStepEdit(index, edit) => {
-                self.document_mut().set_step_edit(index, Some(edit))
+                playback.document_mut().set_step_edit(index, Some(edit))
             }
             Stored::Labels(text) => {
                 if let Some(labelling) = Labelling::parse(&text) {
-                    self.document_mut().name_versions_like(&Rc::new(labelling));
+                    playback.document_mut().name_versions_like(&Rc::new(labelling));
                 }
             }
-            Stored::Reminders(text) => self.parts.reminders.restore(&self.parts.document, &text),
-            Stored::OldReminders(text) => self.parts.reminders.import(&self.parts.document, &text),
-            Stored::Warning(warning) => {
-                self.parts.notice.get_or_insert(warning);
+            Stored::Reminders(text) => teaching.reminders_mut().restore(&playback.document, &text),
+            Stored::OldReminders(text) => {
+                teaching.reminders_mut().import(&playback.document, &text)
             }
-            Stored::LessonAt(study, step) => self.put_lesson_at(*study, step),
+            Stored::Warning(warning) => {
+                if playback.notice().is_none() {
+                    playback.notices_mut().set(Some(warning));
+                }
+            }
+            Stored::LessonAt(study, step) => {
+                teaching.put_lesson_at(playback, navigation, *study, step)
+            }
             Stored::LessonAfresh(study) => {
-                self.replace_results(&study, &Results::default());
+                teaching.replace_results(&study, &Results::default());
                 let step = study.step;
-                self.put_lesson_at(*study, step);
+                teaching.put_lesson_at(playback, navigation, *study, step);
             }
             Stored::Prediction(options) => {
-                self.document_mut().change_study(&|study| study.prediction = Some(options.clone()));
+                playback
+                    .document_mut()
+                    .change_study(&|study| study.prediction = Some(options.clone()));
             }
             Stored::Moves(text) => {
-                self.resume_moves(&text).ok_or("The stored attempt does not fit this exercise.")?;
+                attempt::resume(playback, &text)
+                    .ok_or("The stored attempt does not fit this exercise.")?;
             }
-            Stored::EarlierResults(id, results) => self.restore_results(id, *results),
+            Stored::EarlierResults(id, results) => {
+                teaching.restore_results(playback, navigation, id, *results)
+            }
             Stored::Results { study, results, reopen_at } => {
-                self.replace_results(&study, &results);
+                teaching.replace_results(&study, &results);
                 if let Some(step) = reopen_at {
-                    self.reopen_lesson(*study, step);
+                    teaching.reopen_lesson(playback, navigation, *study, step);
                 }
             }
         }
         Ok(())
     }
 
-    /// Opens a lesson again, so that neither Undo nor a lecture leads back to its earlier state.
-    fn reopen_lesson(&mut self, study: Study, step: usize) {
-        self.end_lecture();
-        self.open_lesson(study, step);
-        self.trail.history = Rc::default();
+    /// Presents a document of Your work from its start, given the action that shows it.
+    fn present_stored(&mut self, id: &str, show: Action) {
+        let snapshot = self.reduce(Select::Tool(None)).snapshot();
+        let before = (snapshot, self.navigation.earlier_states().clone());
+        *self = self.reduce(show).reduce(Transport::Rewind);
+        self.teaching.present_stored(&mut self.playback, &mut self.navigation, id, before);
     }
 
-    fn replace_results(&mut self, study: &Study, results: &Results) {
-        self.user.grades.change(study, &|old| old.clone_from(results));
+    /// The state that a reload returns to: the document, and not its copy for presenting or the
+    /// unchanged copy of a slide, which would pass for the document afterwards.
+    pub(crate) fn behind_copy(&self) -> Session {
+        let identity = self.document.identity;
+        if identity.is_presented {
+            return self.reduce(Stored::LeaveCopy);
+        }
+        if self.is_slide_copy() && !identity.is_work {
+            let behind = self.reduce(Stored::LeaveCopy);
+            // Only its address opens a built-in lesson, and the copy has another one.
+            let is_built_in = behind.document.study().is_some_and(|study| study.text.is_none());
+            if !is_built_in {
+                return behind;
+            }
+        }
+        self.clone()
+    }
+
+    /// The answers that the author has yet to check, as they are stored.
+    pub(crate) fn stored_reminders(&self) -> String {
+        self.teaching.reminders().text(&self.document)
+    }
+
+    /// The reader's last prediction in the tour, unless the run has changed since it was judged.
+    pub(crate) fn stored_guess(&self) -> Option<StoredGuess> {
+        self.tour.stored_guess(&self.playback, &self.navigation)
     }
 }

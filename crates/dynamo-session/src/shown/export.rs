@@ -3,7 +3,7 @@
 use dynamo_sim::sliced::Slicer;
 use dynamo_sim::{Moment, Run, Time};
 
-use crate::document::player::Speed;
+use crate::playback::Speed;
 use crate::session::{Clock, Select, Session, Transport};
 
 /// The milliseconds of one frame of playback, and the frames between two scenes of an animation.

@@ -64,7 +64,7 @@ struct Extent {
 fn counted_time(session: &Session, bands: &[Band], last: Option<&Report>) -> Time {
     let now = session.playhead().time;
     // An explanation goes back to its request, but the figures that have led to it stay.
-    if let Some(asked) = &session.selection.why {
+    if let Some(asked) = &session.overlays.why() {
         return now.max(asked.until.time);
     }
     if !session.player.is_moving() {

@@ -15,8 +15,11 @@ use dynamo_sim::{View, english};
 use super::ring_data::{Magnifier, RingData};
 use crate::document::replay::{Difference, ReplayVerdict, Replayed, latency, returned};
 use crate::selection::Selection;
-use crate::session::{Session, VALUES_STAY};
+use crate::session::Session;
 use crate::trace::shared::SharedRun;
+
+/// What a replay cannot do for the user.
+const VALUES_STAY: &str = "Puts keep the values that you typed, whatever their client has read.";
 
 /// One command in both runs.
 pub struct Comparison {
@@ -49,7 +52,7 @@ pub struct Side {
 impl Comparison {
     /// That of the open replay, once it is simulated.
     pub fn of(session: &Session) -> Option<Comparison> {
-        let open = session.replay()?;
+        let open = session.overlays.replay()?;
         let (replayed, verdict) = open.result.as_ref()?;
         let (turn, count) = (&replayed.turns[open.turn], replayed.turns.len());
         let difference = replayed.difference(turn);

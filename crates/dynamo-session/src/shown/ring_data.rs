@@ -16,7 +16,7 @@ use dynamo_sim::trace::EventId;
 use dynamo_sim::{Moment, View};
 
 use super::{explained, seats};
-use crate::selection::{Selection, why};
+use crate::selection::Selection;
 use crate::session::Session;
 use crate::tour::chapter::Chapter;
 use crate::trace::flags;
@@ -126,19 +126,17 @@ impl RingData {
         let has_shortcuts = session.offers().shortcuts;
         let ring = RingData {
             has_shortcuts,
-            is_asking: session.awaits_prediction(),
+            is_asking: session.reading().awaits_prediction(),
             magnifier: Magnifier::of(session, None),
             ..RingData::at(session.pictured_run(), moment, &session.selection)
         };
-        ring.with_explanation(&session.selection)
+        ring.with_explanation(session)
     }
 
     /// The same ring as the open explanation shows it, if there is one.
-    pub fn with_explanation(mut self, selection: &Selection) -> Self {
-        if selection.why.is_none() {
-            return self;
-        }
-        let Some(why) = why::open(&self.run, selection) else { return self };
+    pub fn with_explanation(mut self, session: &Session) -> Self {
+        let Some(why) = session.explanation() else { return self };
+        let selection = &session.selection;
         self.focus = why.key.clone().or(self.focus);
         if let Some(picture) = why.picture(self.view.moment) {
             self.pick = picture.request.map(Pick::Request);

@@ -125,7 +125,8 @@ impl Homework {
     /// Restores a lesson that has just opened, and stores what changes in it.
     pub(super) fn follow(&mut self, mut session: Session) -> Session {
         let address = self.embed.as_mut().and_then(Embed::take_address);
-        if self.host == Host::ApplyingState || self.is_on_paper && !session.is_assignment() {
+        if self.host == Host::ApplyingState || self.is_on_paper && !session.document.is_assignment()
+        {
             return session;
         }
         self.follow_reopening(&session);
@@ -188,7 +189,7 @@ impl Homework {
     /// Stores the session's results, after merging what another tab or embed has added to them.
     fn follow_results(&mut self, mut session: Session) -> Session {
         let Some(work) = self.work_on_device() else { return session };
-        if session.is_trial() || work.results == Some(session.results(&work.study)) {
+        if session.document.is_trial() || work.results == Some(session.results(&work.study)) {
             return session;
         }
         let study = work.study.clone();

@@ -26,7 +26,8 @@ use dynamo_sim::history::{BranchTree, Place};
 
 use crate::course::study::Study;
 use crate::document::{Document, Handle};
-use crate::session::{Action, Author, Navigate, Select, Session, Stored, Unstored};
+use crate::notices::Unstored;
+use crate::session::{Action, Author, Navigate, Select, Session, Stored};
 use crate::storage::embedded::EmbeddedRun;
 use crate::storage::homework::Homework;
 use crate::storage::library::{
@@ -155,7 +156,7 @@ impl Workspace {
                 self.homework.erase();
                 self.retry_writes();
             }
-            (Action::Undo, _) if session.selection.tool == Some(Tool::Work) => {
+            (Action::Undo, _) if session.overlays.tool() == Some(Tool::Work) => {
                 return self.library.restore_last();
             }
             _ => {}
@@ -381,8 +382,8 @@ fn showing(entry: &StoredDocument) -> Result<Action, String> {
 /// Whether free play is open and empty, and nothing on the page says why.
 fn is_new_cluster(session: &Session) -> bool {
     let is_empty = session.is_own() && session.document.tree.trunk().lines.is_empty();
-    let is_lesson = session.selection.tool == Some(Tool::Steps) || session.document.has_own_text();
-    is_empty && !is_lesson && session.notice.is_none()
+    let is_lesson = session.overlays.tool() == Some(Tool::Steps) || session.document.has_own_text();
+    is_empty && !is_lesson && session.notice().is_none()
 }
 
 /// The notice for a new cluster, where the user may have expected this document.

@@ -49,8 +49,10 @@ impl Store {
                 return self.show_or_reject(host::act_verbatim(&self.session, &line));
             }
             HostCall::Play => self.show(figure::play(&self.session)),
-            HostCall::ReachBookmark => self.load_while(Session::is_awaiting_moment),
-            HostCall::LoadAll => self.load_while(Session::is_loading),
+            HostCall::ReachBookmark => {
+                self.load_while(|session| session.awaited_moment().is_some())
+            }
+            HostCall::LoadAll => self.load_while(|session| session.is_loading()),
             HostCall::Reopen(mut location) => {
                 // The damage of the link was reported when the page was loaded.
                 location.fragment.ignored.clear();

@@ -2,7 +2,7 @@
 //! view, and begins again after a press that has cancelled it. It never refuses a command.
 
 use super::{Due, Store};
-use crate::selection::why::WhySubject;
+use crate::overlays::why::WhySubject;
 use crate::session::{Action, Clock, Explain, Replaying, Select, Session, Transport};
 use crate::trace::preparation::Preparation;
 
@@ -27,8 +27,8 @@ pub(super) struct Underway {
 
 impl OwnWork {
     pub(super) fn of(session: &Session) -> Option<OwnWork> {
-        let subject = session.selection.why.as_ref().map(|asked| &asked.subject);
-        if session.replay().is_some_and(|open| open.result.is_none()) {
+        let subject = session.overlays.why().map(|asked| &asked.subject);
+        if session.overlays.replay().is_some_and(|open| open.result.is_none()) {
             Some(OwnWork::Replay)
         } else if matches!(subject, Some(WhySubject::Draft(_))) {
             Some(OwnWork::Confirm)

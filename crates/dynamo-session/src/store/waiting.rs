@@ -4,7 +4,8 @@ use std::rc::Rc;
 
 use super::kind::{Kind, is_replaced_by, named_event, only_shows};
 use super::{Reduced, reduce_all};
-use crate::session::{Action, Author, Layer, Replaying, Select, Session};
+use crate::overlays::Layer;
+use crate::session::{Action, Author, Replaying, Select, Session};
 use crate::trace::preparation::Preparation;
 
 /// A press, and the work that has been done for it.

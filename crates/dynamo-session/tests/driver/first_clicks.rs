@@ -171,7 +171,7 @@ pub fn visit<T: Send>(
 
 /// Last write wins first shows what it would change, and the user then continues from that replay.
 fn adopted(session: Session) -> Session {
-    if session.replay().is_some() { session.reduce(Replaying::Adopt) } else { session }
+    if session.overlays.replay().is_some() { session.reduce(Replaying::Adopt) } else { session }
 }
 
 /// The position of each click of a sequence among the controls.
@@ -203,7 +203,7 @@ impl<T> Walk<'_, T> {
             let case = Case(name(clicks));
             let Some(action) = &click.action(before, &view) else { continue };
             let session = &adopted(after(before, action.clone()));
-            if let Some(error) = session.notice.as_ref().filter(|notice| notice.is_error) {
+            if let Some(error) = session.notice().filter(|notice| notice.is_error) {
                 // In place of such a delete, the page offers to get the key first.
                 let reason = dynamo_sim::transcript::refused(&Refused::NothingSeen);
                 assert!(click == Click::Delete && error.text.contains(&reason), "{}", error.text);

@@ -2,7 +2,7 @@
 
 use dynamo_analysis::causality::Question;
 use dynamo_explain::walkthrough::WhyStep;
-use dynamo_session::selection::why::{self, WhySubject};
+use dynamo_session::overlays::why::{self, WhySubject};
 use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::View;
 use dynamo_sim::trace::EventId;

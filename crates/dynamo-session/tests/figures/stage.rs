@@ -188,7 +188,10 @@ fn a_review_shows_the_solved_exercise_without_grading_it() {
     let review = lesson("three-ways-to-cut-a-ring", 5);
     assert_eq!(dynamo_analysis::overview::share_range(&view(&review).ring), [19, 20]);
     let back = review.reduce(Action::Read(Reader::Turns(3)));
-    assert!(!back.is_step_over() && !back.results(back.document.study().unwrap()).is_graded(4));
+    assert!(
+        !back.reading().is_step_over()
+            && !back.results(back.document.study().unwrap()).is_graded(4)
+    );
     let restored = view(&lesson("a-busy-friday", 8));
     assert!(restored.nodes[&dynamo_core::NodeId(2)].replica(&dynamo_testkit::basket()).is_some());
 }

@@ -76,7 +76,10 @@ pub fn first_clicks(session: &Session) -> Session {
     // A replica that was behind already is shown until then.
     let (first, _) = shown(&session, Scope::Cluster);
     assert!(first.differs() || first.nodes == search.nodes);
-    assert_eq!(missed.reduce(Action::Undo).notice.clone().unwrap().text, "Undone: Miss a write.");
+    assert_eq!(
+        missed.reduce(Action::Undo).notice().cloned().unwrap().text,
+        "Undone: Miss a write."
+    );
     assert!(search.levels.len() >= 2 && search.key == before.key);
     assert!(2 * search.exchange.unwrap().bytes() < search.bytes);
     assert!(are_equal(&compared, before.nodes));
@@ -281,8 +284,8 @@ fn a_change_to_another_key_is_told_once_with_its_reason() {
         let first = press(&steps(&played(lines, Topic::Merkle), &[AddKeys]));
         let key = first.selection.focus.as_ref().unwrap().as_str();
         let expected = reason.map(|why| format!("This uses “{key}”, because “basket” {why}."));
-        assert_eq!(first.notice.as_ref().map(|notice| notice.text.clone()), expected);
-        assert!(press(&first.reduce(Jump::ToResult)).notice.is_none());
+        assert_eq!(first.notice().map(|notice| notice.text.clone()), expected);
+        assert!(press(&first.reduce(Jump::ToResult)).notice().is_none());
     }
 }
 

@@ -4,7 +4,8 @@ use dynamo_analysis::causality::Question;
 use dynamo_session::address::entries::{Browser, Entries, HistoryEntry, Place};
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::merge::unmerged;
-use dynamo_session::session::{Action, Clock, Explain, Layer, Merge, Select, Session, Transport};
+use dynamo_session::overlays::Layer;
+use dynamo_session::session::{Action, Clock, Explain, Merge, Select, Session, Transport};
 use dynamo_session::tool::Tool;
 
 use super::{assert_same_picture, clicks};

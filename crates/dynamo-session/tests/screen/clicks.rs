@@ -7,7 +7,6 @@ use dynamo_session::commands::presets::Preset;
 use dynamo_session::commands::what_if::choices::menu;
 use dynamo_session::merge::unmerged;
 use dynamo_session::selection::topic::Topic;
-use dynamo_session::selection::why;
 use dynamo_session::session::{Action, Explain, Merge, Replaying, Select, Session};
 use dynamo_session::tool::Tool;
 use dynamo_session::trace::order::Way;
@@ -54,14 +53,14 @@ pub fn click(session: &Session, dice: &mut Dice) -> Session {
 
 fn action(session: &Session, dice: &mut Dice) -> Option<Action> {
     let node = NodeId(1 + dice.below(5) as u16);
-    let is_open = session.selection.why.is_some() || session.replay().is_some();
+    let is_open = session.overlays.why().is_some() || session.overlays.replay().is_some();
     Some(match dice.below(19) {
         // The controls are covered while an explanation is open.
         0 | 1 if !is_open => command(dice.pick(&COMMANDS)),
         2 | 3 => Explain::Why(question(session, dice, node)?).into(),
         4..=6 if is_open => Explain::Turn(dice.pick(&[Way::Forward, Way::Back])).into(),
         7 => {
-            let why = why::open(session.pictured_run(), &session.selection)?;
+            let why = session.explanation()?;
             Explain::Request(why.step()?.request?).into()
         }
         8 | 9 if is_open => {
@@ -72,8 +71,8 @@ fn action(session: &Session, dice: &mut Dice) -> Option<Action> {
         10 => Select::Close.into(),
         11 => Select::Pick(Some(Pick::Node(node))).into(),
         12 => Select::Tool(Some(dice.pick(&[Tool::All, Tool::Faults, Tool::Checks]))).into(),
-        13 if !is_open && session.selection.tool.is_none() => Select::Enlarge(true).into(),
-        14 if !is_open && session.selection.merging.is_none() => {
+        13 if !is_open && session.overlays.tool().is_none() => Select::Enlarge(true).into(),
+        14 if !is_open && session.overlays.merging().is_none() => {
             Select::Topic(dice.pick(&[Topic::OneKey, Topic::AllKeys])).into()
         }
         15..=18 if !is_open => {

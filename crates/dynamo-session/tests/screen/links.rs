@@ -6,7 +6,8 @@ use dynamo_session::address::options::{Screen, with_options};
 use dynamo_session::address::repair::Repaired;
 use dynamo_session::address::{embedded_fragment, left_out};
 use dynamo_session::commands::what_if::WhatIf;
-use dynamo_session::session::{Branching, Explain, Layer, Replaying, Select, Session, Transport};
+use dynamo_session::overlays::Layer;
+use dynamo_session::session::{Branching, Explain, Replaying, Select, Session, Transport};
 use dynamo_sim::{Moment, Time};
 
 use super::clicks::results;
@@ -28,7 +29,7 @@ fn without_crash() -> Session {
 }
 
 fn notice(session: &Session) -> &str {
-    session.notice.as_ref().map_or("", |notice| &notice.text)
+    session.notice().map_or("", |notice| &notice.text)
 }
 
 fn traffic(fields: &str, seconds: u64) -> Session {
@@ -77,7 +78,8 @@ fn an_explanation_of_the_second_run_of_a_comparison_comes_back() {
     assert_eq!(again.pictured_variant(), Some(&compared_with("r1-w1")));
     for (way, again) in [("a reload", again), ("the link", followed(&link(&why)))] {
         assert_eq!((again.playhead(), again.layers()), (why.playhead(), vec![Layer::Why]), "{way}");
-        let [step, expected] = [&again, &why].map(|it| it.selection.why.clone().map(|it| it.step));
+        let [step, expected] =
+            [&again, &why].map(|it| it.overlays.why().cloned().map(|it| it.step));
         assert_eq!(step, expected, "{way}");
     }
 }

@@ -49,14 +49,14 @@ fn traffic_plays_in_real_time_and_no_action_stops_it() {
         session = watched(session.reduce(action.clone()), 3);
         let passed = session.playhead().time.since(before).as_micros();
         assert!(session.player.is_playing() && passed > 2_500_000, "{action:?}: {passed}");
-        assert_eq!(session.notice, None, "{action:?}");
+        assert_eq!(session.notice(), None, "{action:?}");
     }
     assert!(session.document.tree.branches().is_empty());
 
     // Reading resumes after each command, and a link reads everything anew.
     let replayed = Session::default().reduce(Navigate::OpenLink(Box::new(session.link())));
     let session = session.reduce(Transport::Pause);
-    assert_eq!(replayed.notice, None);
+    assert_eq!(replayed.notice(), None);
     assert_eq!(report(&replayed).runs[0].1, report(&session).runs[0].1);
     let (run, until) = (&session.document.run, session.document.run.known_until());
     let anew = SharedRun::begin(run.get().script().clone(), until, u64::MAX);
@@ -112,7 +112,7 @@ fn default_traffic_lasts_five_minutes_and_says_when_it_reaches_the_limit() {
     let faulty = switched_on().reduce(Action::in_turn(Preset::CrashReplica));
     let end = faulty.reduce(Transport::Seek(Moment::at(Time(3_000_000_000))));
     assert!(end.playhead().time > Time(300_000_000), "{}", end.playhead());
-    assert!(end.notice.clone().is_some_and(|it| it.text.contains("reached the limit")));
+    assert!(end.notice().cloned().is_some_and(|it| it.text.contains("reached the limit")));
 }
 
 #[test]

@@ -4,7 +4,6 @@ use dynamo_analysis::overview::Mode;
 use dynamo_core::NodeId;
 use dynamo_scene::layout::Size;
 use dynamo_session::commands::presets::Preset;
-use dynamo_session::selection::why;
 use dynamo_session::session::{
     Action, Explain, Jump, Navigate, Select, Session, Transport, UserInput,
 };
@@ -108,8 +107,9 @@ fn an_accidental_race_is_one_click_from_the_script_of_a_patient_user() {
 
 #[test]
 fn one_line_names_a_branch_and_what_is_undone() {
-    let line =
-        |session: &Session| session.notice.clone().filter(|it| it.is_brief).expect("a line").text;
+    let line = |session: &Session| {
+        session.notice().cloned().filter(|it| it.is_brief).expect("a line").text
+    };
     let session = clicked(&[PUT, "crash n3", PUT]);
     let undone = session.reduce(Action::Undo);
     assert_eq!(line(&undone), "Undone: put.");
@@ -126,7 +126,7 @@ fn the_steps_of_a_request_bring_back_only_a_former_member_that_took_part() {
     for (put, hidden) in [(PUT, &[NodeId(5)][..]), ("c1 put basket a via n5", &[])] {
         let session = clicked(&["leave n5", put]);
         let asked = session.reduce(Explain::Why(question(&session, "c1.1")));
-        let why = why::open(&asked.document.run, &asked.selection);
+        let why = asked.explanation();
         assert!(why.is_some());
         assert_eq!(Shown { why, ..on_page(&asked) }.hidden_nodes(), hidden);
     }
@@ -134,7 +134,7 @@ fn the_steps_of_a_request_bring_back_only_a_former_member_that_took_part() {
 
 #[test]
 fn new_cluster_says_so_only_if_nothing_else_changes() {
-    let has_notice = |session: Session| session.reduce(Navigate::Reset).notice.is_some();
+    let has_notice = |session: Session| session.reduce(Navigate::Reset).notice().is_some();
     assert!(has_notice(Session::default()) && !has_notice(clicked(&[PUT])));
 }
 
@@ -161,6 +161,6 @@ fn undo_names_only_its_own_command_among_those_of_one_instant() {
     let session = commands.into_iter().fold(Session::default(), |session, line| {
         session.reduce(Action::Now(UserInput::Verbatim(line.parse().expect(line))))
     });
-    let notice = session.reduce(Action::Undo).notice.clone().expect("a notice");
+    let notice = session.reduce(Action::Undo).notice().cloned().expect("a notice");
     assert_eq!(notice.text, "Undone: crash n3.");
 }

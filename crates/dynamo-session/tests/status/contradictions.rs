@@ -115,7 +115,7 @@ fn under_lossy_traffic_recover_all_only_ends_the_faults() {
 #[test]
 fn undo_and_redo_name_recover_all() {
     let undone = after(&clicked(&["crash n3", "cut n1 from n2"]), RECOVER).reduce(Action::Undo);
-    let notice = |session: &Session| session.notice.clone().unwrap().text;
+    let notice = |session: &Session| session.notice().cloned().unwrap().text;
     assert_eq!(notice(&undone), "Undone: Recover all.");
     assert_eq!(notice(&undone.reduce(Action::Redo)), "Redone: Recover all.");
     assert_eq!(notice(&undone.reduce(Action::Undo)), "Undone: partition.");
@@ -182,7 +182,7 @@ fn captions_tell_what_explain_tells() {
 
 #[test]
 fn a_quorum_that_is_lowered_with_n_says_so() {
-    let notice = |n| clicked(&[PUT]).reduce(Action::in_turn(Preset::Replicas(n))).notice.clone();
+    let notice = |n| clicked(&[PUT]).reduce(Action::in_turn(Preset::Replicas(n))).notice().cloned();
     assert_eq!(notice(1).unwrap().text, "A quorum cannot exceed N, so it is lowered to 1, too.");
     assert!(notice(2).is_none());
 }
@@ -198,7 +198,7 @@ fn undo_names_steps_only_if_nothing_else_was_edited() {
     let session = clicked(&[PUT, "crash n3", "crash n4"]);
     let undone = |text: String| {
         let edited = session.reduce(Navigate::Edit(Box::new(text.parse().unwrap())));
-        edited.reduce(Action::Undo).notice.clone().unwrap().text
+        edited.reduce(Action::Undo).notice().cloned().unwrap().text
     };
     let text = script(&session);
     let shorter = text.lines().filter(|line| !line.ends_with("crash n3")).collect::<Vec<_>>();

@@ -17,7 +17,7 @@ fn remedy(session: &Session) -> Action {
 }
 
 fn merged_key(session: &Session) -> Option<&str> {
-    let merging = session.selection.merging.as_ref()?;
+    let merging = session.overlays.merging()?;
     session.is_merging(merging.read).then(|| merging.key.as_str())
 }
 
@@ -68,7 +68,7 @@ fn a_get_that_returns_one_version_says_why() {
     let said = |session: &Session| {
         let pressed = after(session, remedy(session));
         assert_eq!(merged_key(&pressed), None);
-        pressed.notice.clone().expect("a notice").text
+        pressed.notice().cloned().expect("a notice").text
     };
     let clicks = [
         Action::in_turn(Preset::Partition),
@@ -81,7 +81,7 @@ fn a_get_that_returns_one_version_says_why() {
     assert!(text.ends_with("Heal the network first."), "{text}");
     let healed = after(&after(&split, remedy(&split)), command("heal"));
     let pressed = after(&healed, remedy(&healed));
-    assert_eq!((merged_key(&pressed), &pressed.notice), (Some("basket"), &None));
+    assert_eq!((merged_key(&pressed), &pressed.notice()), (Some("basket"), &None));
 
     let hidden = clicked(&[
         "c1 put basket Left",

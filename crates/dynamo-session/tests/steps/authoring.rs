@@ -64,23 +64,23 @@ fn student(text: &str) -> Session {
 
 #[test]
 fn a_list_with_two_exercises_becomes_a_file_and_the_same_list_again() {
-    let (list, text) = (week(), week().markdown());
-    assert_eq!(list.outline().obstacle(&list.document.run), None);
+    let (list, text) = (week(), week().document.markdown());
+    assert_eq!(list.document.outline().obstacle(&list.document.run), None);
     assert_eq!(dynamo_lessons::unsolved(&text), None);
     for text in [text.clone(), format!("\u{feff}{}", text.replace('\n', "\r\n"))] {
         let again = student(&text).with_list(&text).expect(&text);
-        assert_eq!(again.outline(), list.outline());
+        assert_eq!(again.document.outline(), list.document.outline());
         assert_eq!(again.document.title(), list.document.title());
         assert_eq!(again.document.run.get().trace().hash(), list.document.run.get().trace().hash());
     }
     let reworded = text.replace("Store a hint.", "Don't lose \"jam\".");
-    let again = list.with_list(&reworded).expect(&reworded).outline();
+    let again = list.with_list(&reworded).expect(&reworded).document.outline();
     assert_eq!(again.items[5].question.prompt, "Don’t lose “jam”.");
 }
 
 #[test]
 fn a_file_that_the_list_cannot_show_stays_markdown() {
-    let text = week().markdown();
+    let text = week().document.markdown();
     for (old, new) in [
         ("Store a hint.", "Store a **hint**."),
         ("Store a hint.", "Store a hint.\n\nA second paragraph."),
@@ -97,23 +97,23 @@ fn a_file_that_the_list_cannot_show_stays_markdown() {
 #[test]
 fn a_student_solves_it_their_own_way_and_continues_from_the_solution() {
     let (list, read) = (week(), |it: &Session, reader| after(it, Action::Read(reader)));
-    let mut it = student(&list.markdown());
+    let mut it = student(&list.document.markdown());
     for (step, label) in ["put", "set R", "put"].into_iter().enumerate() {
-        assert!(!it.is_step_over(), "{label}");
+        assert!(!it.reading().is_step_over(), "{label}");
         it = read(&it, Reader::GoesOn);
         assert_eq!(it.playhead(), list.reduce(Transport::GoTo(step)).playhead());
         // It has no text, and so leads on to the prediction.
-        assert_eq!(it.awaits_prediction(), label == "set R");
-        assert_eq!(it.is_step_over(), label != "set R", "{label}");
+        assert_eq!(it.reading().awaits_prediction(), label == "set R");
+        assert_eq!(it.reading().is_step_over(), label != "set R", "{label}");
         it = read(&it, Reader::Turns(step + 1));
     }
     assert_eq!(labels(&it), ["put", "set R", "put"], "the solution is not in the student's run");
-    assert!(!after(&it, Transport::Toggle).is_step_over());
+    assert!(!after(&it, Transport::Toggle).reading().is_step_over());
     it = after(&after(&it, command("crash n2")), command("c1 put basket own"));
-    assert!(it.is_step_over());
+    assert!(it.reading().is_step_over());
 
     it = read(&it, Reader::Turns(4));
-    assert!(it.notice.clone().unwrap().text.contains("author's solution"));
+    assert!(it.notice().cloned().unwrap().text.contains("author's solution"));
     assert_eq!(it.playhead(), list.reduce(Transport::GoTo(5)).playhead());
     assert_eq!(labels(&it), labels(&list)[..9]);
     assert_eq!(read(&it, Reader::Turns(5)).selection.view, Some(Tab::Replicas));
@@ -130,7 +130,7 @@ fn the_editor_refuses_an_exercise_that_waiting_solves_or_the_clicks_do_not() {
     assert!(why(&asked(&session, 1, StepRole::Exercise, "")).starts_with("Step 2: Enter the task"));
     let hint = asked(&session, 2, StepRole::Exercise, "Store a hint.");
     assert!(why(&asked(&hint, 1, StepRole::Predict, "Will it?")).contains("nothing to click"));
-    let goal = hint.outline().items[2].question.goal.clone();
+    let goal = hint.document.outline().items[2].question.goal.clone();
     let get = asked(&session, 5, StepRole::Exercise, "Read.");
     assert!(
         why(&get.with_outline(&|it| it.items[5].question.goal = goal.clone(), false))
@@ -153,7 +153,7 @@ fn a_trial_leads_back_to_the_list_and_starts_without_results() {
         &list.trial().unwrap().reduce(Action::Read(Reader::Turns(3))),
         Action::Read(Reader::GivesUp),
     );
-    assert!(shown.is_trial() && shown.is_step_over());
+    assert!(shown.document.is_trial() && shown.reading().is_step_over());
     let back = shown.reduce(Navigate::EndTrial);
     assert!(back.is_own() && back.document.tree == list.document.tree);
     let again = back.trial().unwrap();
@@ -191,17 +191,22 @@ fn any_step_of_random_clicks_can_be_a_question() {
         for step in 0..labels(&list).len() {
             let list = asked(&list, step, StepRole::Exercise, "Do it.");
             // In every other run, the solution has several steps.
-            let first =
-                list.outline().beginnings(step).into_iter().rev().nth(seed as usize % 2 * 2);
+            let first = list
+                .document
+                .outline()
+                .beginnings(step)
+                .into_iter()
+                .rev()
+                .nth(seed as usize % 2 * 2);
             let list = list.with_outline(
                 &|it| it.take_over(step, first.unwrap_or(step), &list.document.run),
                 false,
             );
-            let text = list.markdown();
+            let text = list.document.markdown();
             let context = format!("seed {seed}, step {step} of {:?}\n{text}", labels(&list));
             if let Err((_, why)) = list.trial() {
                 assert!(
-                    why.contains("Waiting") || list.step_commands(step).is_empty(),
+                    why.contains("Waiting") || list.document.step_commands(step).is_empty(),
                     "{why} {context}"
                 );
                 refused += 1;
@@ -209,11 +214,18 @@ fn any_step_of_random_clicks_can_be_a_question() {
             }
             ready += 1;
             let it = student(&text);
-            assert_eq!(it.with_list(&text).expect(&context).outline(), list.outline(), "{context}");
+            assert_eq!(
+                it.with_list(&text).expect(&context).document.outline(),
+                list.document.outline(),
+                "{context}"
+            );
             let number = it.document.study().unwrap().tasks[0].number;
             let it = it.reduce(Action::Read(Reader::Turns(number - 1)));
-            assert!(!it.is_step_over(), "{context}");
-            assert!(after(&it, Action::Read(Reader::GivesUp)).is_step_over(), "{context}");
+            assert!(!it.reading().is_step_over(), "{context}");
+            assert!(
+                after(&it, Action::Read(Reader::GivesUp)).reading().is_step_over(),
+                "{context}"
+            );
         }
     }
     assert!(refused * 5 < ready, "{refused} refused, {ready} ready");

@@ -76,7 +76,7 @@ pub fn captioned(session: &Session, step: usize, text: &str) -> Session {
 
 /// Each step that has a caption, as "label: caption".
 fn captions(session: &Session) -> Vec<String> {
-    let all = labels(session).into_iter().zip(session.outline().items);
+    let all = labels(session).into_iter().zip(session.document.outline().items);
     all.filter(|it| !it.1.caption.is_empty())
         .map(|(label, it)| format!("{label}: {}", it.caption))
         .collect()
@@ -93,7 +93,7 @@ fn the_caption_of_an_automatic_step_goes_with_that_step() {
     let deleted = first.with_commands(0, &[]).unwrap();
     assert_eq!(labels(&deleted).iter().filter(|it| *it == "handoff").count(), 1);
     assert_eq!(captions(&deleted), [""; 0]);
-    let notice = deleted.notice.clone().unwrap().text;
+    let notice = deleted.notice().cloned().unwrap().text;
     assert!(
         notice.contains("n3 is up") && notice.contains("“handoff” no longer happens"),
         "{notice}"
@@ -108,7 +108,7 @@ fn the_notice_counts_every_caption_that_an_edit_leaves_without_its_step() {
     let session = clicked(&["crash n3", "c1 put basket a", "restart n3"]);
     assert_eq!(labels(&session), ["crash n3", "put", "hint", "restart n3", "handoff"]);
     let session = captioned(&captioned(&session, 2, "Kept."), 4, "Home.");
-    let notice = session.with_commands(0, &[]).unwrap().notice.clone().unwrap().text;
+    let notice = session.with_commands(0, &[]).unwrap().notice().cloned().unwrap().text;
     assert!(notice.contains("2 steps with a text no longer happen"), "{notice}");
 }
 
@@ -139,8 +139,9 @@ fn a_title_reaches_links_and_files_also_from_a_branch() {
 #[test]
 fn swapped_lines_of_a_script_get_a_notice() {
     let session = opened("dynamo 1\nsetup nodes=5\nat 1s crash n1\nat 2s crash n2");
-    let edit =
-        |text: &str| session.reduce(Navigate::Edit(Box::new(text.parse().unwrap()))).notice.clone();
+    let edit = |text: &str| {
+        session.reduce(Navigate::Edit(Box::new(text.parse().unwrap()))).notice().cloned()
+    };
     assert!(
         edit("dynamo 1\nsetup nodes=5\nat 2s crash n2\nat 1s crash n1")
             .unwrap()
@@ -192,7 +193,7 @@ fn a_step_takes_a_line_that_names_more_nodes() {
 /// The steps that have a command, each with that command without its request number.
 fn actions(session: &Session) -> Vec<(usize, Command)> {
     let action = |index| {
-        let mut command = session.step_commands(index).pop()?;
+        let mut command = session.document.step_commands(index).pop()?;
         if let Command::Operation(it) = &mut command {
             it.request.operation = 0;
         }

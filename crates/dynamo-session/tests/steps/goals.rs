@@ -54,8 +54,13 @@ fn teach(clicks: &str, steps: &str, task: &str) -> (Session, usize) {
 }
 
 fn begin(list: &Session) -> Session {
-    assert_eq!(list.outline().obstacle(&list.document.run), None, "{}", list.markdown());
-    let lesson = student(&list.markdown());
+    assert_eq!(
+        list.document.outline().obstacle(&list.document.run),
+        None,
+        "{}",
+        list.document.markdown()
+    );
+    let lesson = student(&list.document.markdown());
     lesson.reduce(Action::Read(Reader::Turns(lesson.document.study().unwrap().tasks[0].number - 1)))
 }
 
@@ -108,7 +113,7 @@ fn text(blocks: &[Block]) -> String {
 /// Whether the feedback leads to Start over.
 fn is_dead_end(session: &Session) -> bool {
     let (step, run, now) = (step(session), session.document.run.get(), session.playhead());
-    !session.is_step_over()
+    !session.reading().is_step_over()
         && (step.is_forfeited(&run, now, None)
             || step.is_solution_spoiled(session.document.tree.trunk(), &run, now))
 }
@@ -137,7 +142,7 @@ fn default_goals_judge_attempts_as_their_tasks_do() {
                 || line.starts_with('+') && earlier.any(|it| is_dead_end(&it))
                 || !said.contains(expected)
             {
-                let goal = &list.outline().items[index].question.goal;
+                let goal = &list.document.outline().items[index].question.goal;
                 wrong.push(format!("{}\n{line}\n{goal}\n{said}\n", lines[2]));
             }
         }
@@ -190,9 +195,9 @@ fn an_author_learns_of_a_button_that_passes_unless_it_is_the_solution() {
         ("c1 put basket milk; crash n3", "crash .. crash", Some("Crash")),
     ] {
         let list = teach(clicks, steps, "Do it.").0;
-        let found = loopholes(&list.markdown());
+        let found = loopholes(&list.document.markdown());
         let buttons: Vec<&str> = found.iter().map(|(button, _)| button.as_str()).collect();
-        assert_eq!(buttons, Vec::from_iter(expected), "{}", list.markdown());
+        assert_eq!(buttons, Vec::from_iter(expected), "{}", list.document.markdown());
         assert!(list.trial().is_ok(), "{clicks}");
     }
 }
@@ -203,7 +208,7 @@ fn the_presses_that_a_warning_names_earn_the_point_and_fewer_do_not() {
     let text = "# Tea\n```dynamo\nsetup nodes=5\n```\n## Add tea\n```dynamo\ngoal ended-ok\n\
         from 1s\nsolution at 1s c1 put basket tea\n```\n```dynamo-require\ncontains tea\n```\n";
     assert_eq!(loopholes(text), [("Put".to_string(), 2)]);
-    let is_solved = |presses| attempt(&student(text), presses).is_step_over();
+    let is_solved = |presses| attempt(&student(text), presses).reading().is_step_over();
     assert_eq!(["Put", "Put; Put"].map(is_solved), [false, true]);
 }
 
@@ -213,7 +218,7 @@ fn after_a_merge_that_fails_the_form_has_that_value_and_no_further_item() {
         "c1 put basket milk; c2 put basket eggs; c1 get basket; c1 put basket \"milk, eggs\"";
     let (list, _) = teach(clicks, "4 .. 4", "Merge them.");
     let failed = attempt(&begin(&list), "Value=eggs; Put");
-    assert!(!failed.is_step_over());
+    assert!(!failed.reading().is_step_over());
     let value = offered(&failed, &Entries::new()).into_iter().find(|(label, _)| label == "Value");
     assert!(matches!(&value, Some((_, Control::Text(text))) if text == "eggs"));
 }
@@ -227,7 +232,7 @@ fn starting_over_leaves_a_dead_end() {
     {
         assert!(is_dead_end(&stuck));
         let again = stuck.reduce(Action::Read(Reader::StartsOver));
-        assert!(attempt(&again, "Send to=n3; Get").is_step_over());
+        assert!(attempt(&again, "Send to=n3; Get").reading().is_step_over());
     }
 }
 
@@ -237,7 +242,7 @@ fn an_author_can_require_the_action_at_which_students_take_over() {
         c1 get basket; set r=1; c1 get basket";
     const SPLIT: &str = "c1 put k milk; Partition; c1 put k tea; c2 put k jam; heal; c1 get k";
     let unrequired = |list: &Session, index| {
-        let (outline, run) = (list.outline(), &list.document.run);
+        let (outline, run) = (list.document.outline(), &list.document.run);
         let (checklist, mut trials) = (outline.checklist(index, run), outline.trials(index, run)?);
         while trials.advance(usize::MAX) {}
         let entry = checklist.unrequired(&trials)?;
@@ -270,16 +275,19 @@ fn an_author_can_require_the_action_at_which_students_take_over() {
         ),
     ] {
         let (list, index) = teach(clicks, steps, "Do it.");
-        assert_eq!(list.outline().items[index].question.goal, default);
-        assert!(attempt(&begin(&list), without).is_step_over(), "{phrase}");
+        assert_eq!(list.document.outline().items[index].question.goal, default);
+        assert!(attempt(&begin(&list), without).reading().is_step_over(), "{phrase}");
         let (said, goal) = unrequired(&list, index).expect(phrase);
         assert_eq!(said, phrase);
         let list = list.with_outline(&|it| it.items[index].question.goal.clone_from(&goal), false);
         assert_eq!(unrequired(&list, index), None);
-        assert_eq!(list.with_list(&list.markdown()).expect(phrase).outline(), list.outline());
+        assert_eq!(
+            list.with_list(&list.document.markdown()).expect(phrase).document.outline(),
+            list.document.outline()
+        );
         let start = begin(&list);
         assert_eq!(
-            [without, with].map(|it| attempt(&start, it).is_step_over()),
+            [without, with].map(|it| attempt(&start, it).reading().is_step_over()),
             [false, true],
             "{goal}"
         );
@@ -300,7 +308,7 @@ const MERGE: &str = "c1 put k tea; c2 put k jam; c3 get k; c3 put k \"tea, jam\"
 #[test]
 fn trial_attempts_follow_the_checklist() {
     let (list, index) = teach(MERGE, "3 .. 4", "Merge.");
-    let (run, mut outline) = (&list.document.run, list.outline());
+    let (run, mut outline) = (&list.document.run, list.document.outline());
     let checklist = outline.checklist(index, run);
     let entry = |word| {
         checklist.entries.iter().position(|it| it.phrase.to_string().contains(word)).unwrap()
@@ -324,15 +332,18 @@ fn trial_attempts_follow_the_checklist() {
 #[test]
 fn a_teacher_can_rule_out_the_power_buttons() {
     let (list, index) = teach("cut n1 to n3; c1 put basket tea via n1", "1 .. hint", "Block.");
-    let checklist = list.outline().checklist(index, &list.document.run);
+    let checklist = list.document.outline().checklist(index, &list.document.run);
     let entry =
         checklist.entries.iter().position(|it| it.phrase.to_string() == "no node crashes").unwrap();
     let list = list.with_outline(
         &|it| it.items[index].question.goal = checklist.goal_with(entry, Some(0)),
         false,
     );
-    assert_eq!(list.with_list(&list.markdown()).unwrap().outline(), list.outline());
-    assert!(!attempt(&begin(&list), "Power n3; Put").is_step_over());
+    assert_eq!(
+        list.with_list(&list.document.markdown()).unwrap().document.outline(),
+        list.document.outline()
+    );
+    assert!(!attempt(&begin(&list), "Power n3; Put").reading().is_step_over());
 }
 
 #[test]
@@ -350,13 +361,13 @@ fn a_question_survives_a_change_of_its_kind() {
             .fold(list.clone(), |list, role| {
                 list.with_outline(&|it| it.assign(index, role, &list.document.run), false)
             });
-        assert_eq!(again.outline(), list.outline());
+        assert_eq!(again.document.outline(), list.document.outline());
     }
 }
 
 #[test]
 fn a_step_without_a_caption_has_that_of_the_run() {
-    let lesson = student(&teach(MERGE, "4 .. 4", "Merge.").0.markdown());
+    let lesson = student(&teach(MERGE, "4 .. 4", "Merge.").0.document.markdown());
     assert!(text(&step(&lesson).text).starts_with("Put succeeded"), "{:?}", step(&lesson));
 }
 
@@ -382,7 +393,7 @@ fn the_run_plays_on_to_a_verdict_and_the_controls_do_not_merge() {
         let start = Session::default().reduce(Navigate::Study(Box::new(study), number - 1));
         let end = attempt(&start, presses);
         assert_eq!(
-            end.is_step_over(),
+            end.reading().is_step_over(),
             is_solved,
             "{presses}, at {} of\n{}",
             end.playhead(),
@@ -416,7 +427,7 @@ fn a_plausible_wrong_attempt_at_a_built_in_exercise_is_told_its_reason() {
         let start = Session::default().reduce(dynamo_session::address::lesson(name, number - 1));
         let end = attempt(&start, presses);
         let feedback = text(&step(&end).feedback(&end.document.run.get(), end.playhead()));
-        if end.is_step_over() || !feedback.contains(reason) {
+        if end.reading().is_step_over() || !feedback.contains(reason) {
             unexplained.push(format!("{name}, {presses}: {feedback}"));
         }
     }

@@ -46,7 +46,7 @@ fn student(text: &str) -> Session {
 #[test]
 fn they_earn_points_and_reopen_as_steps() {
     let list = asking(&steps(), &questions());
-    let text = list.markdown();
+    let text = list.document.markdown();
     assert!(list.trial().is_ok());
     assert_eq!(dynamo_lessons::warnings(&text), []);
     let lesson: Lesson = text.parse().unwrap();
@@ -65,8 +65,8 @@ fn they_earn_points_and_reopen_as_steps() {
     assert_eq!((reader.results(study).score(study) * 3.0).round(), 2.0);
 
     let again = student(&text).with_list(&text).expect(&text);
-    assert_eq!(again.outline().graded, questions());
-    assert_eq!(again.markdown(), text);
+    assert_eq!(again.document.outline().graded, questions());
+    assert_eq!(again.document.markdown(), text);
 }
 
 /// Students' results are stored under a hash of the text.
@@ -76,16 +76,16 @@ fn the_markdown_is_a_stored_format() {
     let single = question("Pick R", true, &[(false, "1"), (true, "2"), (false, "")]);
     let list = asking(&plain, &[GradedQuestion { explanation: "Overlap.".into(), ..single }]);
     let section = "\n## Questions\n\n- Pick R. Choose one.\n  - [ ] 1\n  - [x] 2\n  > Overlap.\n";
-    assert_eq!(list.markdown(), plain.markdown() + section);
-    assert!(plain.markdown().contains("# The end."));
-    assert_eq!(asking(&list, &[]).markdown(), plain.markdown());
+    assert_eq!(list.document.markdown(), plain.document.markdown() + section);
+    assert!(plain.document.markdown().contains("# The end."));
+    assert_eq!(asking(&list, &[]).document.markdown(), plain.document.markdown());
 }
 
 #[test]
 fn questions_that_were_written_in_another_layout_keep_their_text() {
     let list = asking(&steps(), &questions());
-    let text = list.markdown().replace("\n\n- Who", "\n- Who");
-    assert_ne!(text, list.markdown());
+    let text = list.document.markdown().replace("\n\n- Who", "\n- Who");
+    assert_ne!(text, list.document.markdown());
     assert!(student(&text).with_list(&text).is_none());
 }
 
@@ -100,7 +100,7 @@ fn they_survive_every_edit_of_the_steps_and_a_saved_file() {
         script
     });
     let typed = list.reduce(Navigate::Edit(Box::new(typed.parse::<Saved>().unwrap())));
-    assert!(typed.outline().items.iter().all(|item| item.caption.is_empty()));
+    assert!(typed.document.outline().items.iter().all(|item| item.caption.is_empty()));
     for edited in [
         captioned(&list, 2, "Read."),
         list.with_title("Week 7", "", false),
@@ -111,11 +111,11 @@ fn they_survive_every_edit_of_the_steps_and_a_saved_file() {
         branched,
         typed,
     ] {
-        assert_eq!(edited.outline().graded, questions());
+        assert_eq!(edited.document.outline().graded, questions());
         let file = edited.document.unrecorded(Default::default()).to_string();
-        assert_eq!(student(&file).outline().graded, questions(), "{file}");
+        assert_eq!(student(&file).document.outline().graded, questions(), "{file}");
     }
-    assert_eq!(list.reduce(Action::Undo).outline().graded, []);
+    assert_eq!(list.reduce(Action::Undo).document.outline().graded, []);
 }
 
 #[test]
@@ -133,7 +133,7 @@ fn an_unfinished_question_is_not_shared_and_returns_from_markdown() {
         let list = asking(&steps(), &[questions().remove(0), unfinished]);
         let why = list.trial().expect_err(omission).1;
         assert!(why.starts_with(&format!("Question 2: {omission}")), "{why}");
-        let text = list.markdown();
-        assert_eq!(student(&text).with_list(&text).expect(&text).markdown(), text);
+        let text = list.document.markdown();
+        assert_eq!(student(&text).with_list(&text).expect(&text).document.markdown(), text);
     }
 }

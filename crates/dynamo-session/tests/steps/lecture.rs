@@ -46,7 +46,8 @@ fn list() -> Session {
 }
 
 fn own() -> Study {
-    let Ok(Action::Navigate(Navigate::Study(study, _))) = opening(&list().markdown()) else {
+    let Ok(Action::Navigate(Navigate::Study(study, _))) = opening(&list().document.markdown())
+    else {
         panic!("no lesson")
     };
     *study
@@ -118,13 +119,13 @@ fn a_lesson_made_by_clicking_is_presented_from_its_file_and_from_its_list() {
     for start in [reading(&own(), 0), list.clone()] {
         let all = walk(&start, Presenter::Teacher);
         assert_eq!(all.iter().map(|it| words(&slide(it))).collect::<Vec<_>>(), expected);
-        assert!(all.iter().all(|it| it.notice.is_none()));
+        assert!(all.iter().all(|it| it.notice().is_none()));
     }
     let end = walk(&list, Presenter::Teacher)[7].reduce(Presenting::End);
     assert!(end.document.shelve() == list.document.shelve() && end.playhead() == list.playhead());
     assert!(
-        list.markdown().contains("## Watch: put\n")
-            && list.markdown().contains("## Prediction 1\n")
+        list.document.markdown().contains("## Watch: put\n")
+            && list.document.markdown().contains("## Prediction 1\n")
     );
     assert_eq!(own().tasks[0].title, "Exercise 1");
 }
@@ -149,7 +150,7 @@ fn every_lesson_asks_before_it_answers_in_both_directions_and_changes_no_result(
             assert!(!is_solving || before.heading == now.heading, "{at}");
             if now.is_answered && (!now.label.is_empty() || study.practice.is_some()) {
                 assert!(!before.is_answered && before.heading == now.heading, "{at}");
-                assert!(has_answer(&now) && pair[1].is_step_over(), "{at}");
+                assert!(has_answer(&now) && pair[1].reading().is_step_over(), "{at}");
                 let is_run = lesson.steps.get(step(&pair[1])).is_some_and(|it| it.act != Act::Read);
                 assert_eq!(is_run, pair[1].playhead() > pair[0].playhead(), "{at}");
                 answers += 1;
@@ -210,7 +211,7 @@ fn a_presented_solution_earns_nothing_and_a_students_own_attempt_survives() {
     let study = own();
     let attempt = after(&reading(&study, 4), command("c1 get basket"));
     let shown = walk(&attempt, Presenter::Teacher).swap_remove(2);
-    assert!(shown.is_step_over());
+    assert!(shown.reading().is_step_over());
     let left = shown.reduce(Presenting::End);
     assert!(left.document.shelve() == attempt.document.shelve());
     let elsewhere = shown.reduce(Navigate::FreePlay).reduce(Navigate::Revisit(attempt.handle()));
@@ -276,7 +277,11 @@ fn every_key_solves_its_exercises_and_every_question_has_its_picture_and_ends_it
                 section.figure == Some(Picture::End)
                     && section.slide.solution.len() == goal.solution.len()
             );
-            assert!(cover::of_step(&reading(&study, 0), index).is_step_over(), "{}", study.id);
+            assert!(
+                cover::of_step(&reading(&study, 0), index).reading().is_step_over(),
+                "{}",
+                study.id
+            );
         }
     }
 }

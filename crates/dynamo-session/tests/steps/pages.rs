@@ -91,7 +91,7 @@ fn generated_steps_play_in_one_go_and_stop_before_the_prediction() {
         playing.reduce(Transport::Seek(Moment::at(Time(5_000_000)))),
     ] {
         assert_eq!((step(&asked), asked.playhead()), (3, study(HOMEWORK).begins(3)));
-        assert!(asked.awaits_prediction() && !asked.player.is_playing());
+        assert!(asked.reading().awaits_prediction() && !asked.player.is_playing());
     }
 }
 

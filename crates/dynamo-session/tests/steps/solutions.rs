@@ -22,7 +22,7 @@ fn with_exercise(lines: &[&str], first: usize, last: usize) -> Session {
 
 /// The steps that students do themselves.
 fn solution(session: &Session) -> Vec<String> {
-    let outline = session.outline();
+    let outline = session.document.outline();
     let steps = labels(session).into_iter().enumerate();
     steps.filter(|(step, _)| outline.exercise_of(*step).is_some()).map(|(_, label)| label).collect()
 }
@@ -55,7 +55,7 @@ fn the_cause_of_an_automatic_step_stays_when_another_step_comes_between() {
 fn an_exercise_whose_step_no_longer_happens_is_found() {
     let session = with_exercise(&["crash n3", "c1 put basket milk", "restart n3"], 3, 4);
     let dropped = |session: &Session| -> Vec<String> {
-        let questions = session.outline().dropped_questions(&session.document.run);
+        let questions = session.document.outline().dropped_questions(&session.document.run);
         questions.into_iter().map(|question| question.prompt).collect()
     };
     assert!(dropped(&session).is_empty());

@@ -19,7 +19,7 @@ fn merkle(session: &Session, steps: &[MerkleStep]) -> Session {
 #[test]
 fn each_listed_step_has_the_key_of_the_students_page() {
     let author = merkle(&Session::default(), &[AddKeys, MissWrite, Compare]);
-    let markdown = author.outline().markdown(&author.document.run);
+    let markdown = author.document.outline().markdown(&author.document.run);
     let mut student = Session::default().reduce(files::opening(&markdown).expect("a lesson"));
     let mut author = author.reduce(Select::Tool(Some(Tool::Steps)));
     for step in 0..labels(&author).len() {
@@ -46,7 +46,7 @@ fn a_write_that_is_missed_after_the_last_step_of_a_repair_stays_missed() {
 fn the_controls_of_an_exercise_have_the_labels_that_students_see() {
     let author = merkle(&Session::default(), &[AddKeys, MissWrite, Compare]);
     let (run, last) = (&author.document.run, labels(&author).len() - 1);
-    let mut outline = author.outline();
+    let mut outline = author.document.outline();
     outline.assign(last, StepRole::Exercise, run);
     let controls = exercise::labels(&outline, last, run).expect("an exercise");
     assert!(controls.contains(&"Repair".to_string()), "{controls:?}");

@@ -108,6 +108,6 @@ fn looking_ahead_earns_nothing_but_a_goal_that_is_passed_does() {
         after_all(&start, &["crash n3", "crash n4"]).reduce(command("put basket tea via n1"));
     assert!(solving.next_turn().is_some() && !has_point(&solving));
     let undoing = solving.reduce(command("wipe n5"));
-    assert!(!undoing.is_step_over(), "the verdict follows the picture");
+    assert!(!undoing.reading().is_step_over(), "the verdict follows the picture");
     assert!(has_point(&waited(&undoing, 1_500)));
 }

@@ -9,7 +9,7 @@ use dynamo_explain::steps::explanation::delay;
 use dynamo_explain::walkthrough::Part;
 use dynamo_session::commands::what_if::WhatIf;
 use dynamo_session::commands::what_if::choices::{Choice, menu};
-use dynamo_session::selection::why::{self, Answer};
+use dynamo_session::overlays::why::Answer;
 use dynamo_session::session::{Explain, Replaying, Select, Session, Transport};
 use dynamo_session::shown::health::Report;
 use dynamo_session::shown::replay::Comparison;
@@ -42,7 +42,7 @@ impl Asked {
         let last = view.requests.values().max_by_key(|request| request.event).expect("a request");
         let question = Question::Event(last.ended.as_ref().expect("a result").2);
         let reading = session.reduce(Explain::Why(question.clone()));
-        let why = why::open(&reading.document.run, &reading.selection).expect("an explanation");
+        let why = reading.explanation().expect("an explanation");
         Asked { session, question, answer: why.answer.clone() }
     }
 
@@ -76,7 +76,7 @@ impl Asked {
     }
 
     fn offers(&self) -> Vec<Choice> {
-        self.session.find_fault_replays(&self.question, self.answer.faults())
+        self.session.document.fault_offers(&self.question, self.answer.faults())
     }
 
     fn replay(&self, what_if: &WhatIf) -> Session {
@@ -263,7 +263,8 @@ fn under_traffic_no_fault_is_left_out() {
     let refused = asked.replay(&WhatIf::without(vec![0], None));
     assert_eq!(script(&refused), script(&asked.session));
     assert!(
-        refused.replay().is_none() && refused.notice.clone().is_some_and(|notice| notice.is_error)
+        refused.overlays.replay().is_none()
+            && refused.notice().cloned().is_some_and(|notice| notice.is_error)
     );
 }
 
@@ -390,7 +391,7 @@ fn the_counts_of_traffic_explain_their_latest_request_and_its_client_shows_that(
     let report = Report::of(&session, None).expect("a report");
     assert!(report.why_latest(0, ClientOutcome::Stale).is_none());
     let reading = session.reduce(report.why_latest(0, ClientOutcome::Failed).expect("a failure"));
-    let why = why::open(&reading.document.run, &reading.selection).expect("an explanation");
+    let why = reading.explanation().expect("an explanation");
     let Answer::Steps(steps) = &why.answer else { panic!("a story") };
     let end = view(&session);
     let failures = end.requests.values().filter_map(|request| match request.ended {

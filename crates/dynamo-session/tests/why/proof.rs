@@ -4,7 +4,7 @@ use dynamo_analysis::account::Account;
 use dynamo_analysis::causality::Question;
 use dynamo_core::{NodeId, RequestId};
 use dynamo_session::commands::what_if::WhatIf;
-use dynamo_session::selection::why::WhySubject;
+use dynamo_session::overlays::why::WhySubject;
 use dynamo_session::session::{Replaying, Session};
 use dynamo_session::tour::chapter::free_play;
 use dynamo_session::trace::shared::SharedRun;
@@ -90,7 +90,8 @@ fn course(run: &SharedRun, id: RequestId) -> Option<Course> {
 fn course_without(session: &Session, lines: Vec<usize>, id: RequestId) -> Option<Course> {
     let what_if = WhatIf::without(lines, Some(id));
     let open = session.reduce(Replaying::Open(what_if)).reduce(Replaying::Simulate);
-    let (replayed, _) = open.replay().and_then(|open| open.result.as_ref()).expect("a replay");
+    let (replayed, _) =
+        open.overlays.replay().and_then(|open| open.result.as_ref()).expect("a replay");
     let [own, replay] = replayed.runs.each_ref().map(end_of);
     let entry = |view: &View| view.requests.get(&id).map(|request| request.started.via);
     // With every node down, the load balancer had no choice that a replay could keep.

@@ -36,7 +36,10 @@ fn added_steps_make_no_branch_and_undo_restores_every_letter() {
         assert_eq!(labels(&tab.session)[step], "c1 get");
         assert!(labels(&tab.session).len() > labels(&original).len() + 1);
         assert!(tab.list().len() == 1 && !tab.list()[0].entry.text.contains("branch"));
-        assert_eq!(tab.act(Action::Undo).act(Action::Undo).session.markdown(), original.markdown());
+        assert_eq!(
+            tab.act(Action::Undo).act(Action::Undo).session.document.markdown(),
+            original.document.markdown()
+        );
     }
 }
 
@@ -120,7 +123,10 @@ fn an_answer_stays_unchecked_until_its_author_says_so() {
         session.reduce(Author::ConfirmAnswer(Box::new(marked.unchecked_answers()[0].clone())))
     });
     assert_eq!(tab.reload(Arrival::Reload).session.unchecked_answers(), []);
-    assert_eq!((tab.session.text(), tab.session.markdown()), (marked.text(), marked.markdown()));
+    assert_eq!(
+        (tab.session.text(), tab.session.document.markdown()),
+        (marked.text(), marked.document.markdown())
+    );
 }
 
 #[test]

@@ -43,7 +43,7 @@ fn each_move_of_each_exercise_survives_a_reload() {
             let hash = format!("#lesson={}&step={number}", entry.name);
             let mut tab = student(&hash);
             for line in &goal.solution {
-                if tab.act(Action::in_turn(line.command.clone())).session.is_step_over() {
+                if tab.act(Action::in_turn(line.command.clone())).session.reading().is_step_over() {
                     break;
                 }
                 // Storing adds the score so far, which is 0.

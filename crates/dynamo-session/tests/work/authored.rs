@@ -94,7 +94,7 @@ fn a_file_opens_whole_and_for_editing_wherever_it_was_saved() {
         let mut elsewhere = Tab::first();
         assert_eq!(elsewhere.open_file(text).editing(), Some("Week 1"));
         assert_eq!(elsewhere.session.document.tree, tree);
-        assert_eq!(elsewhere.session.selection.tool, Some(Tool::Steps));
+        assert_eq!(elsewhere.session.overlays.tool(), Some(Tool::Steps));
         assert_eq!(elsewhere.command(PUT).list().len(), 1);
         assert_eq!(tab.open_file(text).list(), list);
     }
@@ -150,7 +150,7 @@ fn a_lesson_that_is_saved_and_shared_again_keeps_its_results() {
         let (mut student, mut author) = (Tab::first(), Tab::first());
         author.open_file(&student.open_file(&text).save()).reload(Arrival::Reload);
         assert!(author.editing().is_some() && !author.session.document.is_lesson(), "{name}");
-        let shared = author.session.markdown();
+        let shared = author.session.document.markdown();
         assert_eq!(id(&Tab::first().open_file(&shared).session), id(&student.session), "{name}");
     }
 }

@@ -204,6 +204,6 @@ impl Tab {
     }
 
     pub fn notice(&self) -> &str {
-        self.session.notice.as_ref().map_or("", |it| &it.text)
+        self.session.notice().map_or("", |it| &it.text)
     }
 }

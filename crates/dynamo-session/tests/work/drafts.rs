@@ -29,7 +29,7 @@ fn reopened(tab: &Tab) -> Tab {
 fn a_draft_in_markdown_applies_to_its_lesson() {
     let mut tab = week();
     let title = tab.session.document.title().unwrap();
-    let markdown = tab.session.markdown();
+    let markdown = tab.session.document.markdown();
     let text = markdown.replacen(&title, "Renamed", 1);
     type_into(&mut tab, &markdown, text.clone());
 
@@ -70,7 +70,7 @@ fn a_draft_of_a_built_in_lesson_opens_that_lesson() {
 #[test]
 fn a_draft_does_not_apply_to_a_lesson_that_has_changed() {
     let mut tab = week();
-    let markdown = tab.session.markdown();
+    let markdown = tab.session.document.markdown();
     type_into(&mut tab, &markdown, format!("{markdown}More."));
     let later = reopened(tab.title("Changed"));
     assert_eq!(later.editing(), Some("Changed"));

@@ -72,7 +72,7 @@ pub fn edit(
             adding(&text, ""),
         ));
     }
-    let (items, script) = (session.outline().items, document.tree.script(document.place));
+    let (items, script) = (session.document.outline().items, document.tree.script(document.place));
     let step = below(items.len().max(1));
     let command =
         |line: &str| Action::in_turn(line.parse::<dynamo_sim::Command>().expect("a command"));
@@ -106,7 +106,7 @@ pub fn edit(
             local(Effect::default()),
         ),
         12 => {
-            let commands = session.step_commands(step);
+            let commands = session.document.step_commands(step);
             let own: Vec<_> = commands.iter().map(ToString::to_string).collect();
             let removes = if own.len() == script.lines.len() {
                 script.to_string()
@@ -123,7 +123,7 @@ pub fn edit(
             )
         }
         14 => {
-            let old = session.markdown();
+            let old = session.document.markdown();
             let (heading, rest) = old.split_once('\n')?;
             let list = session.reduce(Select::Tool(Some(Tool::Steps)));
             (list.with_list(&format!("# {text}\n{rest}"))?, adding(&text, heading))

@@ -43,7 +43,7 @@ pub fn results(tab: &Tab) -> Rc<Results> {
 }
 
 fn merging(tab: &Tab) -> Option<Rc<Draft>> {
-    tab.session.selection.merging.as_ref().map(|merging| merging.draft.clone())
+    tab.session.overlays.merging().map(|merging| merging.draft.clone())
 }
 
 pub fn turn(step: usize) -> Action {
@@ -138,9 +138,9 @@ fn a_practice_set_keeps_its_problems_for_its_salt() {
     let again = load(&storage, "#practice=clocks:2", Address::Given, || 2);
     assert_eq!(study(&again).practice, study(&first).practice);
     assert_eq!(results(&again).wrong, [1]);
-    assert!(!again.session.reading().is_asking());
+    assert!(!again.session.is_asking());
     let other = load(&storage, "#practice=clocks:2&salt=7", Address::Given, || 2);
-    assert!(other.session.reading().is_asking());
+    assert!(other.session.is_asking());
 }
 
 #[test]

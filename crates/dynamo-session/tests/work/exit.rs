@@ -2,7 +2,8 @@
 
 use dynamo_analysis::pick::Pick;
 use dynamo_session::address;
-use dynamo_session::session::{Action, Layer, Merge, Navigate, Presenting, Select, Transport};
+use dynamo_session::overlays::Layer;
+use dynamo_session::session::{Action, Merge, Navigate, Presenting, Select, Transport};
 use dynamo_session::tool::Tool;
 use dynamo_session::trace::asked::request_named;
 
@@ -40,8 +41,8 @@ fn exit_returns_to_the_run_as_it_was() {
         assert_eq!(after.handle(), before.handle());
         assert_eq!(after.text(), before.text());
         assert_eq!(address::fragment(after), address::fragment(&before));
-        assert_eq!(after.selection.tool, before.selection.tool);
-        assert!(after.presentation.interruption().is_none());
+        assert_eq!(after.overlays.tool(), before.overlays.tool());
+        assert!(after.presentation().interruption().is_none());
         assert_eq!(tab.list().len(), stored);
     }
 }
@@ -51,7 +52,7 @@ fn exit_returns_to_your_work() {
     let mut tab = week().another();
     let id = tab.list()[0].id.clone();
     tab.present(&id).act(NEXT).act(Presenting::End);
-    assert_eq!(tab.session.selection.tool, Some(Tool::Work));
+    assert_eq!(tab.session.overlays.tool(), Some(Tool::Work));
 }
 
 #[test]
@@ -70,7 +71,7 @@ fn escape_on_the_copy_closes_one_thing_at_a_time_and_then_exits() {
         open.pop();
     }
     assert_eq!(escape(&mut tab).session.handle(), document);
-    assert!(tab.session.presentation.interruption().is_none());
+    assert!(tab.session.presentation().interruption().is_none());
 }
 
 #[test]
@@ -115,7 +116,7 @@ fn a_reload_leaves_an_unchanged_copy_for_the_document_and_stays_on_a_changed_one
 #[test]
 fn the_copy_leads_to_the_whole_document_wherever_that_was_presented_from() {
     let mut editor = week();
-    let lesson = editor.session.markdown();
+    let lesson = editor.session.document.markdown();
     let mut list = editor.another();
     let id = list.list()[0].id.clone();
     list.present(&id);
@@ -124,7 +125,7 @@ fn the_copy_leads_to_the_whole_document_wherever_that_was_presented_from() {
         tab.act(Presenting::LeaveSlide).command("crash n2");
         let whole = tab.workspace.open_presented(&tab.session);
         tab.change(|_| whole);
-        assert_eq!(tab.session.markdown(), lesson);
+        assert_eq!(tab.session.document.markdown(), lesson);
         assert!(tab.editing().is_some() && is_stored(&tab, "crash n2"));
     }
 }

@@ -48,7 +48,7 @@ fn free_play_takes_along_a_link_or_a_lesson_that_the_user_has_played_with() {
         let mut tab = at_a_link();
         let made = lines(way(&mut tab).command(PUT));
         tab.act(Select::Tool(Some(Tool::Lessons))).act(Navigate::FreePlay);
-        assert!(tab.session.is_own() && tab.session.selection.tool.is_none());
+        assert!(tab.session.is_own() && tab.session.overlays.tool().is_none());
         assert_eq!(lines(&tab), made);
         assert_eq!(lines(&tab.another()), made);
         assert_eq!(titles(&tab)[1..], ["crash n1"]);

@@ -28,8 +28,8 @@ pub fn week() -> Tab {
 }
 
 fn homework() -> (Session, Study) {
-    let session =
-        Session::default().reduce(files::opening(&week().session.markdown()).expect("a lesson"));
+    let session = Session::default()
+        .reduce(files::opening(&week().session.document.markdown()).expect("a lesson"));
     let study = session.document.study().expect("a lesson").clone();
     (session, study)
 }
@@ -75,7 +75,7 @@ fn every_slide_can_be_left_for_a_copy_and_resumed() {
         .act(Presenting::Resume);
     assert_eq!(tab.session.slide(), slide);
     tab.act(Presenting::LeaveSlide).act(Presenting::End);
-    assert_eq!((tab.session.selection.tool, tab.editing()), (Some(Tool::Work), None));
+    assert_eq!((tab.session.overlays.tool(), tab.editing()), (Some(Tool::Work), None));
 }
 
 #[test]
@@ -90,10 +90,10 @@ fn the_editor_presents_from_the_selected_step_without_its_answer_and_is_returned
         assert_eq!(shown.slide().map(|slide| slide.is_answered), Some(is_answered));
         tab.act(Presenting::LeaveSlide).command("crash n2").act(Presenting::End);
         assert_eq!(
-            (tab.session.text(), tab.session.selection.tool),
+            (tab.session.text(), tab.session.overlays.tool()),
             (editor.text(), Some(Tool::Steps))
         );
-        assert!(tab.editing().is_some() && tab.session.presentation.interruption().is_none());
+        assert!(tab.editing().is_some() && tab.session.presentation().interruption().is_none());
     }
 }
 
@@ -189,8 +189,8 @@ fn a_branch_at_any_step_leaves_the_original_byte_for_byte() {
             assert_eq!(branch.document.tree.branches().len(), 1, "{}", branch.text());
             assert_eq!(branch.document.tree.trunk(), original.document.tree.trunk());
             assert_eq!(
-                branch.reduce(Branching::Switch(Place::Trunk)).markdown(),
-                original.markdown()
+                branch.reduce(Branching::Switch(Place::Trunk)).document.markdown(),
+                original.document.markdown()
             );
         }
     }
@@ -224,9 +224,7 @@ fn an_answer_has_to_be_checked_only_while_its_step_has_another_result() {
         original.reduce(Navigate::Edit(Box::new(strict))),
     ] {
         let [changed] = &edited.unchecked_answers()[..] else { panic!("{}", script(&edited)) };
-        assert!(
-            edited.notice.as_ref().is_some_and(|notice| notice.text.contains("Check the answer"))
-        );
+        assert!(edited.notice().is_some_and(|notice| notice.text.contains("Check the answer")));
         assert_eq!(
             edited.reduce(Author::ConfirmAnswer(Box::new(changed.clone()))).unchecked_answers(),
             []
@@ -284,7 +282,7 @@ fn slides_are_numbered_up_to_their_end_and_name_a_branch() {
     let id = tab.list()[0].id.clone();
     assert_eq!(tab.list()[0].entry.shown_branch(), None);
     let mut hall = tab.another();
-    assert_eq!(hall.present(&id).session.presentation.branch(), None);
+    assert_eq!(hall.present(&id).session.presentation().branch(), None);
     let mut numbers = Vec::new();
     while hall.session.has_step(Way::Forward) {
         numbers.extend(hall.act(NEXT).session.slide_number());
@@ -294,5 +292,5 @@ fn slides_are_numbered_up_to_their_end_and_name_a_branch() {
 
     tab.act(Transport::GoTo(0)).command("crash n5");
     assert_eq!(tab.list()[0].entry.shown_branch().as_deref(), Some("crash n5"));
-    assert_eq!(tab.another().present(&id).session.presentation.branch(), Some("crash n5"));
+    assert_eq!(tab.another().present(&id).session.presentation().branch(), Some("crash n5"));
 }

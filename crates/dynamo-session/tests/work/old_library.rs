@@ -3,7 +3,8 @@
 
 use std::collections::BTreeMap;
 
-use dynamo_session::session::{Action, Navigate, Select, Unstored};
+use dynamo_session::notices::Unstored;
+use dynamo_session::session::{Action, Navigate, Select};
 use dynamo_session::storage::library::{DocumentStatus, Scope, Storage, old_id};
 use dynamo_session::storage::workspace::Arrival;
 use dynamo_session::tool::Tool;

@@ -188,7 +188,7 @@ fn walk(seed: u64, choices: usize) {
             (52..=57, _) => {
                 match listed.filter(|listed| listed.entry.is_kept && choice < 54) {
                     Some(listed) => tab.present(&listed.id),
-                    None if old.presentation.interruption().is_some() => {
+                    None if old.presentation().interruption().is_some() => {
                         tab.act(Presenting::Resume)
                     }
                     None => tab.act(Presenting::Begin(Presenter::Teacher)),

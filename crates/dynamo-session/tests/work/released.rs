@@ -29,7 +29,7 @@ fn questions_and_results_keep_their_reminders() {
     for stored in samples("browser/*reminders.json").filter(|sample| sample.release != "a14a735") {
         let tab: Value = stored.parse();
         let session = reloaded(&tab);
-        assert!(session.outline().has_questions());
+        assert!(session.document.outline().has_questions());
         let steps: Value = session.unchecked_answers().iter().map(|it| it.step + 1).collect();
         assert_eq!(steps, tab["unchecked"]);
     }

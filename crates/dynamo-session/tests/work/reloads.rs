@@ -29,13 +29,13 @@ fn a_trial_stays_a_trial_and_leads_back_to_its_steps() {
 
         tab.reload(Arrival::Reload).reload(Arrival::Reload);
 
-        assert!(tab.session.is_trial());
+        assert!(tab.session.document.is_trial());
         assert_eq!(tab.session.document.study().unwrap().step, 1);
         tab.act(Navigate::EndTrial);
-        assert_eq!(tab.session.selection.tool, Some(Tool::Steps));
+        assert_eq!(tab.session.overlays.tool(), Some(Tool::Steps));
         assert_eq!(*tab.session.document.tree.trunk(), script);
         assert_eq!((tab.editing().map(String::from), tab.list()), (name, list));
-        assert!(!tab.reload(Arrival::Reload).session.is_trial());
+        assert!(!tab.reload(Arrival::Reload).session.document.is_trial());
     }
 }
 
@@ -46,7 +46,7 @@ fn the_students_link_is_no_trial_in_the_authors_tab() {
     let hash = format!("#{}", dynamo_session::address::fragment(&tab.session).unwrap());
     tab.workspace.close(&tab.session, &hash);
     let visit = Tab::load(tab.storage, &hash, Arrival::Visit);
-    assert!(visit.session.document.is_lesson() && !visit.session.is_trial());
+    assert!(visit.session.document.is_lesson() && !visit.session.document.is_trial());
 }
 
 #[test]

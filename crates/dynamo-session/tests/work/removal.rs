@@ -2,7 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use dynamo_session::session::{Action, Author, Navigate, Select, Unstored};
+use dynamo_session::notices::Unstored;
+use dynamo_session::session::{Action, Author, Navigate, Select};
 use dynamo_session::storage::library::{DocumentStatus, Scope, Storage};
 use dynamo_session::tool::Tool;
 

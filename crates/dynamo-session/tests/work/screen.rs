@@ -40,7 +40,7 @@ fn a_reload_returns_to_the_slide_of_a_document_from_your_work() {
                 tab.act(Presenting::LeaveSlide);
             }
             assert_eq!(slide(tab.reload(Arrival::Reload)), shown);
-            assert_eq!(tab.act(Presenting::End).session.selection.tool, Some(Tool::Work));
+            assert_eq!(tab.act(Presenting::End).session.overlays.tool(), Some(Tool::Work));
             assert_eq!(tab.list(), stored);
         }
     }

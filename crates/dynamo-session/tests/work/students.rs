@@ -206,7 +206,7 @@ fn an_attempt_at_a_set_keeps_its_problems_and_another_gets_new_ones_unless_they_
 
         let mut bob = load(&storage.new_tab(), link, Address::Given, || 3);
         assert_eq!(study(start_afresh(&mut bob)).id == study(&ada).id, is_fixed);
-        assert!(bob.session.reading().is_asking());
+        assert!(bob.session.is_asking());
         let reloaded = load(&bob.storage, link, Address::Given, || 4);
         assert_eq!(study(&reloaded).id, study(&bob).id);
     }
@@ -246,13 +246,13 @@ fn a_reload_and_a_return_keep_an_answered_prediction() {
         let storage = Fake::default();
         let link = link_to(HOMEWORK).replace("step=1", "step=4");
         let mut tab = open(&storage, &link);
-        assert!(tab.session.awaits_prediction());
+        assert!(tab.session.reading().awaits_prediction());
         tab.act(Action::Read(Reader::Predicts(vec![1])));
         let mut tab = open(&storage, &link);
         assert_eq!(study(&tab).prediction, Some(vec![1]));
-        assert!(tab.session.is_step_over());
+        assert!(tab.session.reading().is_step_over());
         assert_eq!(study(tab.act(turn(EXERCISE)).act(turn(3))).prediction, Some(vec![1]));
-        assert!(tab.act(super::lecture::PRESENT).session.awaits_prediction());
+        assert!(tab.act(super::lecture::PRESENT).session.reading().awaits_prediction());
     }
 }
 

@@ -140,7 +140,7 @@ fn a_branch_shares_the_edits_of_the_steps_that_it_inherits() {
 #[test]
 fn it_is_no_part_of_a_script_link_or_lesson() {
     let mut tab = with_equal_steps();
-    let texts = |it: &Session| [it.text(), it.link().fragment().unwrap(), it.markdown()];
+    let texts = |it: &Session| [it.text(), it.link().fragment().unwrap(), it.document.markdown()];
     let before = texts(&tab.session);
     assert_eq!(texts(&tab.type_in_step(1, "crsh").session), before);
 }
@@ -243,7 +243,7 @@ fn no_change_of_a_document_passes_it_to_another_step() {
             }
             // Each request has its own name as its edit.
             for step in 0..labels(&tab.session).len() {
-                let commands = tab.session.step_commands(step);
+                let commands = tab.session.document.step_commands(step);
                 let Some(request) = commands.first().and_then(|it| it.request()) else { continue };
                 match tab.session.document.step_edit(step) {
                     Some(edit) => assert_eq!(edit.text, request.to_string(), "seed {seed}"),

@@ -24,7 +24,7 @@ const PRACTICE: &str = "#practice=history:2&seed=7";
 /// A lesson with an exercise and a graded question.
 fn markdown() -> String {
     let question = "- How many ledgers are left?\n  - [x] One\n  - [ ] Two\n";
-    format!("{}\n## Questions\n\n{question}", week().session.markdown())
+    format!("{}\n## Questions\n\n{question}", week().session.document.markdown())
 }
 
 fn following(hash: &str) -> Tab {
@@ -132,7 +132,7 @@ fn the_source_of_an_assignment_has_the_same_price_outside_present() {
     for mut tab in [student_at(0), following(PRACTICE)] {
         assert_eq!(tab.session.withheld_tasks(Presenter::Teacher).len(), 2);
         assert!(!tab.session.can_show_answers(Presenter::Student));
-        assert!(!tab.act(Presenting::ShowAnswers).session.reading().is_asking());
+        assert!(!tab.act(Presenting::ShowAnswers).session.is_asking());
         tab.reload(Arrival::Reload);
         assert!(tab.session.withheld_tasks(Presenter::Teacher).is_empty());
         assert_eq!(tab.session.results(&study(&tab)).wrong.len(), 2);
@@ -165,7 +165,7 @@ fn a_problem_whose_answer_was_shown_has_its_run_afterwards() {
     let mut tab = following(PRACTICE);
     assert!(has_answer(&tab.act(PRESENT).act(Presenting::ShowAnswers).session));
     tab.act(Presenting::End);
-    assert!(!tab.session.reading().is_asking() && script(&tab.session).contains("put"));
+    assert!(!tab.session.is_asking() && script(&tab.session).contains("put"));
 }
 
 #[test]
@@ -239,7 +239,7 @@ fn the_printouts_of_an_author_and_of_a_built_in_lesson_have_the_answers() {
     let mut author = week();
     author.title("Week 6");
     author.workspace.share(&author.session);
-    assert!(!is_withheld(&paper(&author.storage, &link_of(&author.session.markdown()))));
+    assert!(!is_withheld(&paper(&author.storage, &link_of(&author.session.document.markdown()))));
     assert!(!is_withheld(&paper(&Fake::default(), "#lesson=gossip")));
 
     let mut student = student_at(0);

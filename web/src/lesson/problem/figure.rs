@@ -43,7 +43,7 @@ pub(crate) fn asked(session: &Session) -> Html {
 #[hook]
 pub(crate) fn use_answered(session: &Session) -> Option<Html> {
     let is_replayed = use_replay(session);
-    if session.reading().is_asking() || session.is_lecture() {
+    if session.is_asking() || session.is_lecture() {
         return None;
     }
     let ring = answered(session.document.lesson()?)?;

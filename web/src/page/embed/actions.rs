@@ -30,7 +30,7 @@ pub(crate) fn use_more(session: &Session, shown: &Shown, width: Width) -> UseSta
     let is_open = use_state_eq(|| false);
     let covers_ring = width < Width::Fields;
     let covered = covers_ring.then_some((Rc::as_ptr(&shown.tree), session.selection.topic()));
-    let panels = (shown.pick.clone(), session.selection.panel());
+    let panels = (shown.pick.clone(), session.panel());
     let close = is_open.setter();
     use_effect_with((covered, panels), move |_| close.set(false));
     let close = is_open.setter();

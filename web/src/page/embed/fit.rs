@@ -50,7 +50,7 @@ impl Fit {
         let is_diagram = matches!(view, Tab::Messages | Tab::Merkle);
         let is_subject = chosen.unwrap_or(shown.step_view.takes_stage || is_pinned && is_diagram);
         // The ring shows the replicas too, what is playing, and what a prediction is about.
-        let needs_ring = session.player.is_playing() || session.awaits_prediction();
+        let needs_ring = session.player.is_playing() || session.reading().awaits_prediction();
         let is_unwritten = |key| !shown.view.minted.contains_key(key);
         let is_empty = view == Tab::Versions && shown.focus.as_ref().is_none_or(is_unwritten);
         let is_wanted = chosen.is_none()
@@ -92,5 +92,5 @@ impl Fit {
 
 /// Whether the student is working on an exercise.
 pub(crate) fn is_exercise(session: &Session) -> bool {
-    session.document.study().is_some_and(Study::is_at_exercise) && !session.is_step_over()
+    session.document.study().is_some_and(Study::is_at_exercise) && !session.reading().is_step_over()
 }

@@ -3,9 +3,10 @@
 use dynamo_analysis::overview::Tab;
 use dynamo_explain::steps::StepKind;
 use dynamo_session::host::figure::is_unplayed;
-use dynamo_session::selection::panel::Panel;
+use dynamo_session::overlays::Layer;
+use dynamo_session::overlays::Panel;
 use dynamo_session::selection::topic::Topic;
-use dynamo_session::session::{Layer, Session};
+use dynamo_session::session::Session;
 use dynamo_session::shown::Shown;
 
 use super::fit::{Fit, is_exercise};
@@ -146,11 +147,10 @@ impl Situation<'_> {
 
     fn wanted(self) -> Wanted {
         let Situation { session, shown, surface, space, .. } = self;
-        let selection = &session.selection;
         let has_tour = session.chapter().is_some() && surface.time_bar;
         let has_text = session.document.study().is_some() || has_tour;
         // An inspector has commands, but an explanation has none.
-        let has_panel = surface.commands || shown.why.is_some() && selection.panel() == Panel::Why;
+        let has_panel = surface.commands || shown.why.is_some() && session.panel() == Panel::Why;
         Wanted {
             desk: has_text.then(|| Desk::of(session)),
             is_text_only: session.is_text_only(),
@@ -158,10 +158,10 @@ impl Situation<'_> {
             view: None,
             has_totals: false,
             is_staged: false,
-            tool: if surface.commands { selection.tool } else { None },
-            panel: if has_panel { selection.panel() } else { Panel::View },
+            tool: if surface.commands { session.overlays.tool() } else { None },
+            panel: if has_panel { session.panel() } else { Panel::View },
             has_replay: session.is_open(Layer::Replay),
-            fills_window: space.is_narrow && selection.fills_window(),
+            fills_window: space.is_narrow && session.fills_window(),
             more: Some(self.more()),
         }
     }

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use dynamo_session::selection::panel::Panel;
+use dynamo_session::overlays::Panel;
 use dynamo_session::session::{Action, Session, Transport};
 use yew::prelude::*;
 
@@ -91,7 +91,7 @@ impl Drawing<'_> {
                 if let Some(slide) = presented(session, self.dispatch) {
                     { slide }
                 } else if let Some(study) = session.document.study().cloned() {
-                    <StepPanel results={session.results(&study)} is_over={session.is_step_over()} {is_playing} {credit} {study} is_aside={!session.document.is_lesson()} />
+                    <StepPanel results={session.results(&study)} is_over={session.reading().is_step_over()} {is_playing} {credit} {study} is_aside={!session.document.is_lesson()} />
                 }
                 if let Some(chapter) = chapter { <Tour shown={shown.clone()} {chapter} {is_playing} /> }
             </>
@@ -145,7 +145,7 @@ impl Drawing<'_> {
         let totals = if self.layout.has_totals_in_view { self.totals() } else { None };
         html! {
             <Views shown={shown.clone()} {view} is_staged={fit.is_staged()} has_modes={surface.free_views} {bar}
-                can_close={session.selection.has_whole_view()} {totals} />
+                can_close={session.overlays.has_whole_view()} {totals} />
         }
     }
 
@@ -178,7 +178,7 @@ impl Drawing<'_> {
         html! {
             <>
                 if !session.player.is_playing() || session.is_live() { { feedback(session, self.dispatch) } }
-                <Notices notice={session.notice.clone()} />
+                <Notices notice={session.notice().cloned()} />
             </>
         }
     }

@@ -60,7 +60,7 @@ pub(crate) fn use_remote(dispatch: &Dispatch, is_printing: bool) -> Rc<Remote> {
     use_effect_with((), {
         let remote = remote.clone();
         move |()| {
-            let notice = session.notice.as_ref().filter(|notice| notice.is_error);
+            let notice = session.notice().filter(|notice| notice.is_error);
             let of_script = remote.script_error.as_ref().map(|error| &error.message);
             if let Some(message) = of_script.or(notice.map(|notice| &notice.text)) {
                 replies::error(message, None);
@@ -89,7 +89,7 @@ fn new_queue() -> Queue {
 impl Remote {
     fn new(dispatch: &Dispatch, embed: UseForceUpdateHandle) -> Remote {
         let session = dispatch.session();
-        let has_failed = session.is_own() && session.notice.is_some();
+        let has_failed = session.is_own() && session.notice().is_some();
         Remote {
             script_error: has_failed.then(|| ScriptError::of(&hash())).flatten(),
             dispatch: dispatch.clone(),

@@ -1,7 +1,8 @@
 //! Decides what the page shows in a window of its own, and where. It needs no browser.
 
 use dynamo_analysis::overview::Tab;
-use dynamo_session::session::{Layer, Session};
+use dynamo_session::overlays::Layer;
+use dynamo_session::session::Session;
 use dynamo_session::shown::Shown;
 use dynamo_session::tool::Tool;
 
@@ -22,7 +23,7 @@ pub(crate) struct Layout {
 impl Layout {
     pub(crate) fn of(session: &Session, shown: &Shown, room: Room) -> Layout {
         let wanted = wanted(session, shown, room);
-        let is_enlarged = wanted.is_staged || session.selection.has_whole_view();
+        let is_enlarged = wanted.is_staged || session.overlays.has_whole_view();
         Layout {
             room,
             wanted,
@@ -79,15 +80,14 @@ impl Layout {
 }
 
 fn wanted(session: &Session, shown: &Shown, room: Room) -> Wanted {
-    let selection = &session.selection;
-    let tool = selection.tool;
+    let tool = session.overlays.tool();
     let view = view(session, shown, room);
     let is_staged = match view {
         Some(_) => is_view_enlarged(session, shown, room) && shown.comparison.is_none(),
         None => {
             room == Room::Wide
                 && tool.is_some_and(Tool::can_take_stage)
-                && !selection.is_tool_shrunk
+                && !session.overlays.is_tool_shrunk()
         }
     };
     Wanted {
@@ -97,9 +97,9 @@ fn wanted(session: &Session, shown: &Shown, room: Room) -> Wanted {
         has_totals: shown.report.is_some() && tool.is_none() && room == Room::Wide,
         is_staged,
         tool,
-        panel: selection.panel(),
+        panel: session.panel(),
         has_replay: session.is_open(Layer::Replay),
-        fills_window: room == Room::Compact && selection.fills_window(),
+        fills_window: room == Room::Compact && session.fills_window(),
         more: None,
     }
 }
@@ -115,8 +115,9 @@ fn view(session: &Session, shown: &Shown, room: Room) -> Option<Tab> {
         return None;
     }
     // A tool takes the place of the views, but the list of steps shows a step's own view.
-    let is_step_view = selection.tool == Some(Tool::Steps) && room == Room::Wide && is_chosen;
-    if selection.tool.is_some() && !is_step_view {
+    let is_step_view =
+        session.overlays.tool() == Some(Tool::Steps) && room == Room::Wide && is_chosen;
+    if session.overlays.tool().is_some() && !is_step_view {
         return None;
     }
     // Traffic is the only view about both runs of a comparison.

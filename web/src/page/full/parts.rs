@@ -3,8 +3,9 @@
 use std::rc::Rc;
 
 use dynamo_analysis::overview::Tab;
-use dynamo_session::selection::panel::Panel;
-use dynamo_session::session::{Layer, Session};
+use dynamo_session::overlays::Layer;
+use dynamo_session::overlays::Panel;
+use dynamo_session::session::Session;
 use dynamo_session::shown::Shown;
 use yew::prelude::*;
 
@@ -102,7 +103,7 @@ impl Drawing<'_> {
         html! {
             <>
                 if has_feedback { { feedback(self.session, self.dispatch) } }
-                <Notices notice={self.session.notice.clone()} tool={self.session.selection.tool} />
+                <Notices notice={self.session.notice().cloned()} tool={self.session.overlays.tool()} />
             </>
         }
     }

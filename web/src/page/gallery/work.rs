@@ -138,7 +138,7 @@ fn open(dispatch: &Dispatch, Listed { id, .. }: &Listed) {
 fn present(dispatch: &Dispatch, Listed { id, .. }: &Listed) {
     dispatch.send(WorkChange::Present(id.clone()));
     // If it cannot be read, the list stays open.
-    if dispatch.session().selection.tool.is_none() {
+    if dispatch.session().overlays.tool().is_none() {
         presentation::set(true);
     }
 }

@@ -24,7 +24,7 @@ pub(crate) fn sight(
     let mut sight = RingData {
         offers_one_token: has_remedies && is_one_key && !is_changing(&shown.view),
         is_brief: has_remedies && shown.open_chart().is_some() && !surface.is_embed,
-        is_asking: session.awaits_prediction(),
+        is_asking: session.reading().awaits_prediction(),
         is_animated,
         is_fast: is_animated && session.is_fast(),
         has_shortcuts: offers.shortcuts && surface.commands,
@@ -44,7 +44,7 @@ pub(crate) fn sight(
     if sight.pick.is_none() && !session.player.is_playing() && shown.why.is_none() {
         sight.pick = sight.overlapped().map(Pick::Request);
     }
-    sight.with_explanation(&session.selection)
+    sight.with_explanation(session)
 }
 
 /// What is marked on the ring: what a text speaks of, what its step has led to, or what is picked.

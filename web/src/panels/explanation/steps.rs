@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use dynamo_explain::walkthrough::{Part, State, WhyLine, WhyStep};
 use dynamo_scene::palette::hue;
-use dynamo_session::selection::why::Answer;
+use dynamo_session::overlays::why::Answer;
 use dynamo_session::session::Explain;
 use yew::prelude::*;
 

@@ -7,8 +7,9 @@ use std::rc::Rc;
 use dynamo_analysis::account::Origin;
 use dynamo_analysis::causality::Question;
 use dynamo_session::commands::what_if::choices::Choice;
-use dynamo_session::session::{OfferSearch, Replaying};
+use dynamo_session::session::Replaying;
 use dynamo_session::shown::Shown;
+use dynamo_session::shown::offer_search::OfferSearch;
 use dynamo_session::trace::asked;
 use gloo_timers::callback::Timeout;
 use yew::prelude::*;
@@ -41,12 +42,12 @@ fn use_offers<T: PartialEq + 'static>(
 ) -> UseStateHandle<Vec<Choice>> {
     let offers = use_state_eq(Vec::new);
     let setter = offers.setter();
-    let session = dispatch.session();
+    let document = dispatch.session().document.clone();
     use_effect_with(wanted, move |wanted| {
         setter.set(Vec::new());
         let job = Rc::new(Cell::new(None));
         let timer = wanted.as_ref().map(|(question, faults, _)| {
-            let search = OfferSearch::new(session, question.clone(), faults.clone());
+            let search = OfferSearch::new(document, question.clone(), faults.clone());
             let job = job.clone();
             Timeout::new(REPLAY_DELAY, move || job.set(Some(start(search, setter))))
         });

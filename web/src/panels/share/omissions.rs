@@ -11,7 +11,7 @@ const DRAFT: &str = "Your draft in the text editor is not applied, so it is not 
 pub(crate) fn warnings(session: &Session, workspace: &Workspace) -> Vec<String> {
     let mut all = Vec::from_iter(workspace.has_draft_for(session).then(|| DRAFT.into()));
     // A lesson that its author is trying was made from their steps.
-    let source = session.is_trial().then(|| session.reduce(Navigate::EndTrial));
+    let source = session.document.is_trial().then(|| session.reduce(Navigate::EndTrial));
     let session = source.as_ref().unwrap_or(session);
     let document = &session.document;
     for (index, step) in document.run.index().steps.all().iter().enumerate() {
@@ -21,7 +21,7 @@ pub(crate) fn warnings(session: &Session, workspace: &Workspace) -> Vec<String> 
     }
     // The run of a lesson lacks the steps that its reader has yet to take.
     if document.study().is_none() {
-        all.extend(session.outline().dropped_questions(&document.run).iter().map(dropped));
+        all.extend(session.document.outline().dropped_questions(&document.run).iter().map(dropped));
     }
     all
 }

@@ -74,7 +74,7 @@ fn shared(session: &Rc<Session>) -> (Rc<Session>, Option<String>) {
             unsolved.map(|problem| format!("Edit the lesson before you publish it: {problem}")),
         );
     }
-    match session.outline().has_questions().then(|| session.trial()) {
+    match session.document.outline().has_questions().then(|| session.trial()) {
         Some(Ok(lesson)) => {
             let selected = Reader::Turns(session.selected_section());
             (Rc::new(lesson.reduce(Action::Read(selected))), None)

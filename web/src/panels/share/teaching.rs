@@ -1,6 +1,7 @@
 //! A teacher's controls, which lead the dialog.
 
-use dynamo_session::session::{Interruption, Origin, Session};
+use dynamo_session::session::Session;
+use dynamo_session::teaching::{Interruption, Origin};
 use dynamo_session::tool::Tool;
 use yew::prelude::*;
 
@@ -24,7 +25,7 @@ pub(crate) fn results(code: &str, further: Option<String>) -> Html {
 
 /// On the copy of a slide: that it is only a copy, and the way to the whole document.
 pub(crate) fn slide_copy(session: &Session, on_share_document: Callback<MouseEvent>) -> Html {
-    let interruption = session.presentation.interruption().filter(|_| session.is_slide_copy());
+    let interruption = session.presentation().interruption().filter(|_| session.is_slide_copy());
     let Some(Interruption { slide, origin }) = interruption else { return Html::default() };
     let (whole, missing) = match origin {
         Origin::Lesson => ("lesson", "text, questions and later steps"),

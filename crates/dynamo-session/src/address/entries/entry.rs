@@ -2,18 +2,7 @@
 
 use std::fmt;
 
-use crate::session::Layer;
-
-const NAMES: [(&str, Layer); 8] = [
-    ("merge", Layer::Merge),
-    ("enlarged", Layer::Enlarged),
-    ("menu", Layer::Menu),
-    ("tool", Layer::Tool),
-    ("inspector", Layer::Inspector),
-    ("why", Layer::Why),
-    ("replay", Layer::Replay),
-    ("dialog", Layer::Dialog),
-];
+use crate::overlays::Layer;
 
 /// One stay at a run, a lesson, a gallery or the Laboratory.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -82,8 +71,7 @@ impl HistoryEntry {
             run: words.next()?.parse().ok()?,
             id: words.next()?.parse().ok()?,
         };
-        let named = |word| NAMES.iter().find(|(name, _)| *name == word).map(|(_, layer)| *layer);
-        let layers = words.map(named).collect::<Option<_>>()?;
+        let layers = words.map(|name| name.parse().ok()).collect::<Option<_>>()?;
         Some(HistoryEntry { place, layers, screen: screen.into() })
     }
 }
@@ -93,9 +81,7 @@ impl fmt::Display for HistoryEntry {
         let Place { load, run, id } = self.place;
         write!(f, "{load} {run} {id}")?;
         for layer in &self.layers {
-            if let Some((name, _)) = NAMES.iter().find(|(_, known)| known == layer) {
-                write!(f, " {name}")?;
-            }
+            write!(f, " {}", <&str>::from(layer))?;
         }
         write!(f, "\n{}", self.screen)
     }

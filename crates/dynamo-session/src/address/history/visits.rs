@@ -20,7 +20,7 @@ pub(super) fn run_of(session: &Session) -> u32 {
 
 /// The gallery or the Laboratory that covers it.
 pub(super) fn section_of(session: &Session) -> Option<Tool> {
-    session.selection.tool.filter(|tool| tool.is_full_width())
+    session.overlays.tool().filter(|tool| tool.is_full_width())
 }
 
 /// A run other than the user's own.

@@ -8,11 +8,12 @@ use dynamo_sim::script::{MAX_TEXT_BYTES, node};
 
 use super::Text;
 use crate::commands::what_if::WhatIf;
-use crate::selection::why::Side;
-use crate::session::layers::Enlarged;
-use crate::session::layers::explanation::Explanation;
-use crate::session::layers::question::QuestionName;
-use crate::session::{Layers, Session};
+use crate::document::Side;
+use crate::overlays::Enlarged;
+use crate::overlays::Layers;
+use crate::overlays::question::QuestionName;
+use crate::overlays::stored_why::StoredWhy;
+use crate::session::Session;
 use crate::tool::Tool;
 use crate::trace::asked::request_named;
 
@@ -62,7 +63,7 @@ impl Layers {
             "turn" => self.turn = Some(index(value)?),
             _ if name.starts_with("why-") => {
                 // Without a subject, which comes first, these describe nothing.
-                let mut unused = Explanation::default();
+                let mut unused = StoredWhy::default();
                 read_position(self.why.as_mut().unwrap_or(&mut unused), name, value)?;
             }
             _ => {}
@@ -71,7 +72,7 @@ impl Layers {
     }
 }
 
-fn read_position(why: &mut Explanation, name: &str, value: &str) -> Option<()> {
+fn read_position(why: &mut StoredWhy, name: &str, value: &str) -> Option<()> {
     match name {
         "why-run" => why.side = (value == "variant").then_some(Side::Variant)?,
         "why-step" => why.step = Some(index(value)?),

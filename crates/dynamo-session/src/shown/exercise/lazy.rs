@@ -7,6 +7,7 @@ use super::{Control, Entries, controls};
 use crate::course::exercise::Exercise;
 use crate::course::study::Study;
 use crate::session::{Action, Jump, Navigate, Session, UserInput};
+use crate::teaching::attempt;
 
 /// Each request may reach another coordinator, and a put has another value. So it is sent this often.
 const MOST_PRESSES: usize = 10;
@@ -112,7 +113,7 @@ fn buttons(session: &Session) -> Vec<(String, Action)> {
 fn earns_point(session: &Session) -> bool {
     let exercise = session.document.study().and_then(|study| Exercise::at(study, study.step));
     let mut run = session.document.run.clone();
-    session.is_step_over()
+    session.reading().is_step_over()
         || exercise.is_some_and(|it| it.completion(&mut run, session.playhead()).is_some())
 }
 
@@ -120,7 +121,7 @@ fn earns_point(session: &Session) -> bool {
 fn follows_solution(session: &Session) -> bool {
     let Some(study) = session.document.study() else { return false };
     let Act::Goal(goal) = &study.lesson.steps[study.step].act else { return false };
-    let own = session.attempt_moves().into_iter().map(|(_, command)| unnumbered(command));
+    let own = attempt::commands(session).into_iter().map(|(_, command)| unnumbered(command));
     own.eq(goal.solution.iter().map(|line| unnumbered(line.command.clone())))
 }
 

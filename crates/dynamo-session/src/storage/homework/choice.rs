@@ -40,7 +40,7 @@ impl Homework {
     pub(super) fn follow_lesson(&mut self, session: Session, address: Option<Address>) -> Session {
         let session = self.follow_trial(session);
         let Some(study) = session.document.study().cloned() else { return session };
-        if session.is_trial() || self.open_study(&session).is_some() {
+        if session.document.is_trial() || self.open_study(&session).is_some() {
             return session;
         }
         if let Host::Storing(student) = self.host {
@@ -76,7 +76,7 @@ impl Homework {
 
     /// What an author has answered in a trial must not become part of an attempt.
     fn follow_trial(&mut self, session: Session) -> Session {
-        if let Some(study) = session.document.study().filter(|_| session.is_trial()) {
+        if let Some(study) = session.document.study().filter(|_| session.document.is_trial()) {
             self.state = State::Trial(study.clone());
         } else if let State::Trial(study) = &self.state {
             let study = Box::new(study.clone());
@@ -131,7 +131,7 @@ impl Homework {
         if study.practice.is_some() && self.has_assignments {
             return self.store.read(Scope::Browser, &HomeworkAttempt::own(study).key()).is_some();
         }
-        !self.has_assignments || !session.is_assignment()
+        !self.has_assignments || !session.document.is_assignment()
     }
 
     /// An embed of an earlier release has kept its work in the tab, so that is this student's.

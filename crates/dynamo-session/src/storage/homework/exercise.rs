@@ -8,6 +8,7 @@ use dynamo_sim::{Command, Moment};
 use super::{Homework, Note};
 use crate::document::Handle;
 use crate::session::{Session, Stored};
+use crate::teaching::attempt;
 
 /// The exercise that was open at the last commit.
 pub(super) struct OpenExercise {
@@ -31,10 +32,10 @@ impl Homework {
             // Frames of playback change nothing that is stored.
             Some(open) if session.player.is_playing() && open.tree == session.document.tree => open,
             Some(mut open) => {
-                let moves = session.attempt_moves();
+                let moves = attempt::commands(&session);
                 let is_solved = session.reading().has_solved();
                 if moves != open.moves || is_solved && !open.is_solved {
-                    let text = session.unfinished_moves_text().unwrap_or_default();
+                    let text = attempt::unfinished_text(&session).unwrap_or_default();
                     self.keep_note(Note::UnfinishedMoves, task, &text);
                     open.moves = moves;
                     open.is_solved = is_solved;
@@ -53,7 +54,7 @@ impl Homework {
                     document,
                     task,
                     tree: session.document.tree.clone(),
-                    moves: session.attempt_moves(),
+                    moves: attempt::commands(&session),
                     is_solved: session.reading().has_solved(),
                 }
             }

@@ -26,7 +26,7 @@ fn deciding_moves(before: &Document, session: &Session) -> Option<Moves> {
     let is_open = |open: &Study| open.id == study.id && open.step == study.step;
     let has_earned = results.right.contains(&task)
         && session.document.study().is_some_and(is_open)
-        && session.is_step_over();
+        && session.reading().is_step_over();
     has_earned.then(|| Moves::in_run(&session.document.run, study))
 }
 

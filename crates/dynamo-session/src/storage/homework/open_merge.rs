@@ -19,7 +19,7 @@ pub(super) struct OpenMerge {
 
 impl OpenMerge {
     fn of(session: &Session, task: usize) -> OpenMerge {
-        let merge = session.selection.merging.as_ref().map(|it| (it.read, it.draft.clone()));
+        let merge = session.overlays.merging().map(|it| (it.read, it.draft.clone()));
         OpenMerge { task, merge }
     }
 }

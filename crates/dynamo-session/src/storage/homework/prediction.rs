@@ -45,7 +45,7 @@ impl Homework {
 
     /// A lesson that opens at an answered prediction shows the verdict, as it did when it was left.
     pub(super) fn resume_prediction(&mut self, session: Session) -> Session {
-        let was_open = session.awaits_prediction();
+        let was_open = session.reading().awaits_prediction();
         let session = self.follow_prediction(session);
         match session.document.lesson() {
             Some(study) if was_open && study.prediction.is_some() && study.plays(study.step) => {

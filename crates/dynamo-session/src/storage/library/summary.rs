@@ -82,8 +82,11 @@ impl StoredDocument {
         let steps = document.run.index().steps.all();
         let mut labels = labels(&document.run).into_iter();
         let entry = StoredDocument::of_run(session.autosave(), &document.activity, &mut labels);
-        let items =
-            if entry.text.contains(" part=") { session.outline().items } else { Vec::new() };
+        let items = if entry.text.contains(" part=") {
+            session.document.outline().items
+        } else {
+            Vec::new()
+        };
         let count = |role| items.iter().filter(|it| it.question.role == role).count();
         let (predictions, exercises) = (count(StepRole::Predict), count(StepRole::Exercise));
         let questions = graded::read(document.tree.trunk()).len();

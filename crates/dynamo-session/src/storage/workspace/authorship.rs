@@ -18,7 +18,7 @@ impl Workspace {
     pub(super) fn keep_authorship(&self, session: &Session) {
         let storage = &self.library.storage;
         match session.document.custom_lesson() {
-            Some(study) if !session.is_assignment() => {
+            Some(study) if !session.document.is_assignment() => {
                 storage.write(Scope::Tab, AUTHORED, &study.id);
             }
             _ => storage.remove(Scope::Tab, AUTHORED),
@@ -34,7 +34,9 @@ impl Workspace {
 
     /// Notes that the author of the open lesson has shared it, so that its printout has the answers.
     pub(super) fn note_shared_by_author(&self, session: &Session) {
-        let Some(hash) = link(session).filter(|_| !session.is_assignment()) else { return };
+        let Some(hash) = link(session).filter(|_| !session.document.is_assignment()) else {
+            return;
+        };
         let known = self.read(Scope::Browser, SHARED).unwrap_or_default();
         let others = known.split_whitespace().filter(|other| *other != hash);
         let all: Vec<&str> = [hash.as_str()].into_iter().chain(others).take(MOST_SHARED).collect();
@@ -43,7 +45,7 @@ impl Workspace {
 
     /// The state in which a lesson on paper is the user's own, if they have shared it.
     pub(super) fn follow_printout(&self, session: Session) -> Session {
-        if !self.homework.is_on_paper() || !session.is_assignment() {
+        if !self.homework.is_on_paper() || !session.document.is_assignment() {
             return session;
         }
         let known = self.read(Scope::Browser, SHARED).unwrap_or_default();

@@ -138,7 +138,7 @@ impl Workspace {
 
     /// Whether the draft began from the Markdown that the steps of the open run make.
     pub fn is_draft_of_steps(&self, session: &Session) -> bool {
-        let is_of_steps = |draft: &Draft| draft.is_of(&session.markdown());
+        let is_of_steps = |draft: &Draft| draft.is_of(&session.document.markdown());
         !session.document.is_lesson() && self.draft.as_ref().is_some_and(is_of_steps)
     }
 

@@ -29,8 +29,8 @@ pub(super) struct StoredReminders {
 pub(super) fn link(session: &Session) -> Option<String> {
     let hash = match session.document.custom_lesson() {
         Some(study) => revision(study.source()?),
-        None if session.document.has_own_text() && session.outline().has_questions() => {
-            revision(&session.markdown())
+        None if session.document.has_own_text() && session.document.outline().has_questions() => {
+            revision(&session.document.markdown())
         }
         None => return None,
     };
@@ -60,12 +60,12 @@ impl Workspace {
                 && let Some(old) = self.read(Scope::Browser, &format!("{OLD_ANSWERS}{id}"))
             {
                 session = session.reduce(Stored::OldReminders(old));
-                self.keep_answers(&id, &session.reminders.text(&session.document));
+                self.keep_answers(&id, &session.stored_reminders());
             }
             self.reminders.answers = self.read(Scope::Browser, &name).unwrap_or_default();
             session = session.reduce(Stored::Reminders(self.reminders.answers.clone()));
         }
-        let answers = session.reminders.text(&session.document);
+        let answers = session.stored_reminders();
         if answers != self.reminders.answers.trim_end() {
             self.keep_answers(&id, &answers);
         }

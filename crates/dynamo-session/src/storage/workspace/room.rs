@@ -4,7 +4,8 @@
 
 use super::Workspace;
 use crate::document::Handle;
-use crate::session::{Action, Notice, Session, Stored, Unstored};
+use crate::notices::{Notice, Unstored};
+use crate::session::{Action, Session, Stored};
 use crate::storage::homework::Keeping;
 use crate::storage::library::{Scope, unsaved};
 
@@ -71,7 +72,7 @@ impl Workspace {
             Some(RunWarning { notice: None, .. }) => session,
             None => {
                 let warned = session.reduce(Action::Warn(Unstored::Run));
-                self.warning = Some(RunWarning { document, notice: warned.notice.clone() });
+                self.warning = Some(RunWarning { document, notice: warned.notice().cloned() });
                 warned
             }
         }
@@ -80,7 +81,7 @@ impl Workspace {
 
 /// Dismisses a warning that no longer holds.
 pub(super) fn without_warning(session: Session, unstored: Unstored) -> Session {
-    match &session.notice {
+    match &session.notice() {
         Some(notice) if notice.unstored == Some(unstored) => {
             session.reduce(Action::DismissNotice(notice.number))
         }

@@ -37,7 +37,7 @@ impl PresentedSlide {
         // A reload drops the unchanged copy of a slide. A document from Your work was never opened, so
         // there is only the slide to return to.
         let is_unchanged_copy = session.is_slide_copy() && !session.document.identity.is_work;
-        if is_unchanged_copy && session.presentation.stored_id().is_some() {
+        if is_unchanged_copy && session.presentation().stored_id().is_some() {
             return PresentedSlide::of(&session.reduce(Presenting::Resume));
         }
         if !session.is_lecture() {
@@ -50,7 +50,7 @@ impl PresentedSlide {
             },
             None => SlidePlace::InRun(session.autosave().bookmark?.moment),
         };
-        let stored_id = session.presentation.stored_id().map(String::from);
+        let stored_id = session.presentation().stored_id().map(String::from);
         Some(PresentedSlide { stored_id, place })
     }
 }

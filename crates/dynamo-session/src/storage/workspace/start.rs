@@ -38,7 +38,7 @@ pub enum Arrival {
 
 /// Whether free play is all that the page shows, and has nothing in it.
 fn is_new_play(session: &Session) -> bool {
-    is_new_cluster(session) && session.selection.tool.is_none()
+    is_new_cluster(session) && session.overlays.tool().is_none()
 }
 
 impl Workspace {
@@ -54,7 +54,7 @@ impl Workspace {
         self.note_documents(&session);
         // Without its lesson, a lesson's script is of no use behind a gallery.
         let is_lesson = session.document.followed_lesson().is_some_and(|it| it.text.is_none());
-        let is_covered = session.selection.tool.is_some_and(|it| it.is_full_width());
+        let is_covered = session.overlays.tool().is_some_and(|it| it.is_full_width());
         // The opening plays again, because nobody has paused it.
         let is_opening = session.is_first_screen() && session.player.is_playing();
         let starts_again = is_opening || (is_lesson && is_covered);

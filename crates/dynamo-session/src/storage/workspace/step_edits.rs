@@ -12,7 +12,8 @@ use super::{FORKED, Workspace, without_warning};
 use crate::document::Handle;
 use crate::document::step_ids::{StepIds, StepLocation};
 use crate::document::unapplied::{StepEdit, StepEdits};
-use crate::session::{Action, Jump, Session, Stored, Unstored};
+use crate::notices::Unstored;
+use crate::session::{Action, Jump, Session, Stored};
 use crate::storage::library::{Revision, Scope, StoredDocument, Version, unsaved};
 
 /// Before a document's ID. The tab has this key only while the browser refuses it.

@@ -20,7 +20,7 @@ fn old_step_keys(session: &Session) -> Vec<String> {
     let mut counts = BTreeMap::new();
     let mut keys = Vec::new();
     for index in 0..session.document.run.index().steps.all().len() {
-        let commands = session.step_commands(index);
+        let commands = session.document.step_commands(index);
         let text: String = commands.iter().map(|command| setup.print_command(command)).collect();
         let hash = wire::hash(&text).0;
         let equal_steps = counts.entry(hash).or_insert(0_usize);
