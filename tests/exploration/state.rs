@@ -114,7 +114,7 @@ pub struct Client {
     pub id: ClientId,
     /// How many of its calls have begun.
     pub begun: u32,
-    /// Whether the last of them has not ended.
+    /// Whether its last call has not ended.
     pub waits: bool,
     /// For every key what its last answer left.
     pub held: Vec<Held>,

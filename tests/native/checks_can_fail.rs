@@ -407,7 +407,7 @@ fn ring_notices_a_node_that_keeps_news_to_itself() {
     assert_eq!(judge::<Wrapped<KeepsNewsToItself>>(&join())["ring"], Status::Violated);
 }
 
-/// The same while clients write all the time: the world is never at peace.
+/// The script of `join` with clients that write all the time, so that the cluster is never quiet.
 fn busy_join() -> String {
     let mut text = join().replace("until 40s\n", "");
     for at in 10..60 {

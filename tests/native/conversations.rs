@@ -146,7 +146,8 @@ fn a_period_of_transfers_that_is_set_is_followed_by_whoever_gives() {
     assert!(wakes(&set, is_transfer, 5_000..6_000) >= 4, "{:#?}", rows(&set, "ranges"));
 }
 
-/// The same for the rounds in which a tombstone is seen off.
+/// A node with a tombstone follows a new `tombstone-life` in its rounds of garbage collection; no
+/// other node wakes up for it.
 #[test]
 fn a_life_of_tombstones_that_is_set_is_followed_by_whoever_has_one() {
     let setup = format!("{USUAL} tombstone-life=60s");

@@ -54,7 +54,7 @@ pub fn seeds(count: u64) -> impl Iterator<Item = u64> {
     seeds_with(count, &[])
 }
 
-/// The same, followed by seeds that have found a bug.
+/// The seeds of a test that tries `count` by default, followed by seeds that have found a bug.
 pub fn seeds_with(count: u64, regressions: &'static [u64]) -> impl Iterator<Item = u64> {
     static HOOK: Once = Once::new();
     HOOK.call_once(print_command_on_failure);

@@ -17,7 +17,7 @@ pub fn is_late_rejection(trace: &Trace, record: &Record) -> bool {
 /// It reads all records first, and is then asked about views in the order of time.
 #[derive(Default)]
 pub struct OrderedChanges {
-    /// Those that were ordered, not rejected at once, and have not been taken as complete.
+    /// The changes that were ordered, not rejected at once, and have not been taken as complete.
     open: Vec<Change>,
     completed: BTreeSet<Stamp>,
     updates: Vec<Moment>,
@@ -79,7 +79,8 @@ impl OrderedChanges {
         completed
     }
 
-    /// The same, but only while another change is still pending.
+    /// Takes the changes that are in effect in a view, but only while another change is still
+    /// pending.
     pub fn take_completed_before_others(&mut self, view: &View) -> Vec<Change> {
         let mut has_pending = false;
         for (stamp, entry) in view.newest().history.iter() {

@@ -206,7 +206,7 @@ impl Effects {
         &mut self.all[index]
     }
 
-    /// All of them, in the order of time.
+    /// All effects, in the order of time.
     pub fn finish(mut self, run: &Run) -> Vec<Effect> {
         self.all.sort_by_cached_key(|effect| effect.moment);
         let mut cursor = run.cursor();

@@ -18,7 +18,8 @@ pub struct Counted {
 }
 
 impl Counted {
-    /// Those of a request in a view that includes its response, unless no node counted.
+    /// The nodes that counted toward a request's quorum, or `None` if none did. The view must
+    /// include the response.
     pub fn of(trace: &Trace, view: &View, request: RequestId) -> Option<Self> {
         let (needed, nodes) =
             (view.requests.get(&request)?.started.needed, counted(trace, view, request));
@@ -29,9 +30,9 @@ impl Counted {
 /// The quorums that a picture outlines.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Quorums {
-    /// That of a put.
+    /// The write quorum of a put.
     pub write: Option<Counted>,
-    /// That of a get.
+    /// The read quorum of a get.
     pub read: Option<Counted>,
 }
 

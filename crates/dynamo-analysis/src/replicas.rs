@@ -117,7 +117,8 @@ pub fn rows(view: &View, key: &Key) -> Vec<ReplicaRow> {
     rows
 }
 
-/// The same as [`rows`] without the versions, which is cheaper for a table of many keys.
+/// The replica rows of a key. Like [`rows`], but without the versions, which is cheaper for a table
+/// of many keys.
 pub fn statuses(view: &View, key: &Key) -> Vec<ReplicaRow> {
     let list = view.ring.preference(key, view.founding.n());
     let (request, latest) = (latest_request(view, key), merged(view, key));

@@ -16,8 +16,9 @@ pub fn held(view: &View, node: NodeId, key: &Key) -> Vec<RequestId> {
     all.siblings().map(|(_, sibling)| sibling.request).collect()
 }
 
-/// The latest such moment of a successful get, from `earliest` up to a view that has its result. A
-/// coordinator repairs itself before its client has the response.
+/// The latest time at which the nodes of a successful get still have what they replied, from
+/// `earliest` up to a view that has its result. A coordinator repairs itself before its client has
+/// the response.
 pub fn moment(run: &Run, view: &View, get: &Account, earliest: Moment) -> Option<Moment> {
     let attempt = get.success()?;
     let responders = attempt.responders();

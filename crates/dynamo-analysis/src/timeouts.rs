@@ -19,8 +19,8 @@ pub struct Timeouts {
 }
 
 impl Timeouts {
-    /// Those with which a healthy node is almost never suspected. The arguments are the median and
-    /// the p99 of one message, the delay between zones and a write to disk.
+    /// The timeouts with which a healthy node is almost never suspected. The arguments are the
+    /// median and the p99 of one message, the delay between zones and a write to disk.
     pub fn for_network([median, p99]: [Duration; 2], delay: Duration, disk: Duration) -> Timeouts {
         let [median, p99, delay, disk] = [median, p99, delay, disk].map(Duration::as_micros);
         // Twice a round trip at p99. A long tail needs twice the longest latency, which is eight

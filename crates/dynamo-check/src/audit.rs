@@ -52,7 +52,7 @@ pub struct Flag {
     pub acknowledged: Time,
     /// The response to the read, or the event that lost the write.
     pub event: EventId,
-    /// The time of that event.
+    /// The time of `event`.
     pub time: Time,
     /// Whether the read is stale, which it can be in addition to a more serious anomaly.
     pub is_stale: bool,

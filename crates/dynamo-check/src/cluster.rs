@@ -341,7 +341,8 @@ impl Cluster {
         (more > 0).then_some(Status::NotYetDue(Wait::Quiet(Duration::micros(more))))
     }
 
-    /// The same for what replicas hold, which also waits for writes and changes of the membership.
+    /// Why a property of the replicas cannot be checked yet, or `None` if it can. Like
+    /// `not_yet_due`, but it also waits for writes and membership changes.
     pub(crate) fn replicas_not_yet_due(&self, quiet: Duration, bound: Duration) -> Option<Status> {
         if !self.writes.is_empty() || self.unsettled().is_some() {
             return Some(Status::NotYetDue(Wait::Mending));

@@ -33,7 +33,7 @@ const MOST_FALLBACKS: usize = 3;
 pub struct Diagnosis {
     /// The partitions, crashes and other faults that caused it, in order.
     pub faults: Vec<EventId>,
-    /// Those of them that could not be tested within the budget for replays.
+    /// The suspected faults that could not be tested within the budget for replays.
     pub possible: Vec<EventId>,
     /// How they, the fallbacks and the settings produced the result.
     pub causes: Vec<Cause>,
@@ -46,7 +46,7 @@ pub fn diagnose(run: &Run, audit: &Audit, question: &Question) -> Diagnosis {
     at_once(async |slicer| diagnose_in_slices(run, audit, question, slicer).await)
 }
 
-/// The same as work that pauses.
+/// Answers a question about a run. Like [`diagnose`], but pauses between slices of work.
 pub async fn diagnose_in_slices(
     run: &Run,
     audit: &Audit,

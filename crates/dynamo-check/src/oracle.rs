@@ -110,7 +110,8 @@ pub struct Oracle {
     acks: Map<Key, Shared<Vec<Ack>>>,
     /// For each open read, how many writes of its key were acknowledged before it began.
     open_reads: Map<RequestId, usize>,
-    /// The same for the read that the last event ended.
+    /// The read that the last event ended, and how many writes of its key were acknowledged before
+    /// it began.
     ended_read: Option<(RequestId, usize)>,
     /// The nodes whose clocks the script has set.
     skewed: Set<NodeId>,

@@ -17,7 +17,7 @@ pub struct Results {
 }
 
 impl Results {
-    /// Those of checks that have seen the run, with each cause and remedy tested by replay.
+    /// The results of checks that have seen the run, with each cause and remedy tested by replay.
     pub fn confirmed(checks: &Checks, run: &Run) -> Self {
         Results::at_horizon(checks, run, true)
     }

@@ -15,7 +15,7 @@ use crate::cluster::Cluster;
 pub struct Summary {
     /// The requests that have ended.
     pub requests: usize,
-    /// Those that failed or have an unknown outcome.
+    /// The requests that failed or have an unknown outcome.
     pub failed_requests: usize,
     /// The reads that missed the last write acknowledged before they began, or the last of their
     /// own client.
@@ -44,7 +44,7 @@ pub struct Tally {
 }
 
 impl Tally {
-    /// That of a run up to its horizon.
+    /// The tally of a run up to its horizon.
     pub fn of(run: &Run) -> Self {
         let (mut tally, trace) = (Tally::new(run), run.trace());
         let end = trace.count_until(Moment::end_of(run.script().horizon()));
@@ -57,7 +57,7 @@ impl Tally {
         self.audit.discards(usize::MAX)
     }
 
-    /// That of a run before its first record.
+    /// The tally of a run before its first record.
     pub fn new(run: &Run) -> Self {
         let setup = &run.script().setup;
         let (audit, cluster) = (Audit::new(setup), Cluster::new(setup));

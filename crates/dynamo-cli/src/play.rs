@@ -88,7 +88,7 @@ pub fn report_missing_targets(source: &Source, run: &Run) -> bool {
     !lines.is_empty()
 }
 
-/// Each line with such a rejection, and the reason that the transcript gives.
+/// Each line with a rejection that `is_wanted` accepts, and the reason that the transcript gives.
 fn rejected_lines(run: &Run, is_wanted: fn(&Rejection) -> bool) -> Vec<String> {
     let (script, trace) = (run.script(), run.trace());
     let end = trace.count_until(Moment::end_of(script.horizon()));

@@ -63,7 +63,7 @@ struct Tracker<'a> {
     accepted: Vec<Order>,
     /// The changes that were rejected after a node had accepted them, once for each order.
     late_rejections: Vec<Change>,
-    /// Those of `late_rejections` that each node has noted.
+    /// The changes in `late_rejections` that each node has noted.
     noted: BTreeMap<NodeId, Vec<Change>>,
 }
 

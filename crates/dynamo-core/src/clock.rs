@@ -216,7 +216,7 @@ impl CausalContext {
         CausalContext { vector, loose: Set::new(), times: Times::new() }
     }
 
-    /// The same context with these update times. Times of actors that the vector lacks are dropped.
+    /// This context with the given update times. Times of actors that the vector lacks are dropped.
     pub(crate) fn with_times(mut self, times: Times) -> Self {
         self.times = times;
         let vector = &self.vector;

@@ -63,7 +63,8 @@ pub struct Config {
     /// Background work slows down while more than one in a hundred disk operations for clients takes
     /// longer than this (6.5: "say 50ms").
     pub foreground_target: Duration,
-    /// The window of that measurement (6.5: "say 60 seconds").
+    /// The window in which disk operations are measured against `foreground_target` (6.5: "say 60
+    /// seconds").
     pub health_window: Duration,
     /// The slices of background work in a second while clients are served fast enough (6.5). The
     /// paper gives no figure.
@@ -247,7 +248,7 @@ pub enum Detector {
     Phi,
     /// The opposite of timeouts. It shows that no guarantee depends on the detector.
     Contrary,
-    /// Random, and different after every input. It shows the same.
+    /// Random, and different after every input. It shows that no guarantee depends on the detector.
     Erratic,
 }
 

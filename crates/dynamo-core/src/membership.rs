@@ -96,7 +96,7 @@ pub struct Membership {
     pub ring: Shared<Ring>,
     /// The changes that this ring includes.
     applied: Vec<Stamp>,
-    /// The ring before the last of these changes.
+    /// The ring before the last change in `applied`.
     before: Shared<Ring>,
     /// The rings that announced changes will make, in order.
     upcoming: Vec<(Stamp, Shared<Ring>)>,
@@ -133,7 +133,7 @@ impl Membership {
         self.with_work(history, &mut 0)
     }
 
-    /// The same, and adds what that costs to `work`.
+    /// The membership with this history. Like `with`, but adds the cost of computing it to `work`.
     pub(crate) fn with_work(&self, mut history: History, work: &mut u64) -> Self {
         let mut known = self.clone();
         let removals = history.removals();
@@ -393,7 +393,8 @@ impl Membership {
         self.rings_before(None)
     }
 
-    /// The same without the rings of this announced change and of those that follow it.
+    /// Every ring that any coordinator may read by, except the rings of the announced change `end`
+    /// and of the changes that follow it.
     fn rings_before(&self, end: Option<Stamp>) -> impl Iterator<Item = &Shared<Ring>> {
         let is_switching = self.pending.as_ref().is_some_and(|it| it.is_switching);
         let before = is_switching.then_some(&self.before);
@@ -460,7 +461,7 @@ impl Membership {
         self.rings().find_map(|ring| ring.member(node)).map(|member| &member.zone)
     }
 
-    /// The same, or else the zone that a former member had.
+    /// The zone of a node in any ring that may be in use, or else the zone that it had as a member.
     pub fn last_zone_of(&self, mut node: NodeId) -> Option<&Zone> {
         self.zone_of(node).or_else(|| {
             for (_, entry) in self.history.iter().rev() {

@@ -201,7 +201,7 @@ impl Tree {
         self.set_at(self.layout.position(key), key, hash)
     }
 
-    /// The same, if the position of the key is known.
+    /// Sets or removes the hash of a key whose position is known, and returns the old hash.
     pub(crate) fn set_at(&mut self, at: Position, key: &Key, hash: Option<Hash>) -> Option<Hash> {
         self.root.set(0, self.digits(at), key, hash)
     }

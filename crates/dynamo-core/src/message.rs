@@ -168,7 +168,7 @@ impl fmt::Display for MessageKind {
 }
 
 impl Message {
-    /// The same request, sent again.
+    /// Marks a put or a get as a retry. Other messages are unchanged.
     pub fn again(self) -> Message {
         match self {
             Message::Put(put) => Message::PutAgain(put),

@@ -102,7 +102,7 @@ impl Node {
     ///
     /// # Errors
     ///
-    /// Those of [`Config::validate`].
+    /// Returns the error of [`Config::validate`] if the configuration is invalid.
     pub fn try_new(
         boot: Boot,
         config: Shared<Config>,

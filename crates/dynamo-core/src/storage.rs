@@ -134,13 +134,14 @@ impl Engine {
         Engine { backend, rules: Rules::new(versioning, clock_pairs, boot) }
     }
 
-    /// The same disk with this log, and what reading the log found.
+    /// Replaces the content of the disk with a log, and also returns what reading the log found.
     pub(crate) fn with_log(self, log: Vec<u8>) -> (Self, Recovery) {
         let (log, found) = Log::open(log);
         (Engine { backend: Backend::Log(log), ..self }, found)
     }
 
-    /// The same disk for the next process of the node, and what reading its log found.
+    /// Reopens the disk for the next process of the node, and also returns what reading its log
+    /// found.
     pub fn reopen(self, boot: Boot) -> (Self, Option<Recovery>) {
         let mut engine = Engine { rules: self.rules.restarted(boot), ..self };
         let found = match &mut engine.backend {
@@ -179,7 +180,7 @@ impl Engine {
         self.whole(slot).is_some()
     }
 
-    /// The same slots, with the membership history of the other disk.
+    /// Replaces the membership history with that of another disk. The slots are unchanged.
     pub fn with_history_of(mut self, other: &Engine) -> Engine {
         self.rules.history.clone_from(&other.rules.history);
         self

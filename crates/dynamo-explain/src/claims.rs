@@ -148,7 +148,7 @@ impl<'a> Words<'a> {
         Some(self.why_unhinted(unhinted)? + ".")
     }
 
-    /// The same without its full stop.
+    /// Why a put has left no hint, as a sentence without its full stop.
     pub(crate) fn why_unhinted(self, unhinted: &Unhinted) -> Option<String> {
         let faults = self.clauses(&unhinted.faults, 2)?;
         let reason = self.clause(&unhinted.reason.claim)?;

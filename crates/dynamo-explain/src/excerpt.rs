@@ -127,8 +127,8 @@ fn shortest(value: &str, others: &[&str], fits: &dyn Fn(&str) -> bool) -> String
     })
 }
 
-/// Those of the needed parts that fit whole, if any does. Earlier ones come first: the ellipsis
-/// after them tells a union from the sibling that ends there.
+/// An excerpt of the needed parts that fit whole, if any does. Earlier ones come first: the
+/// ellipsis after them tells a union from the sibling that ends there.
 fn some_of(parts: &[&str], mut needed: Vec<usize>, fits: &dyn Fn(&str) -> bool) -> Option<String> {
     let (mut kept, mut best) = (vec![false; parts.len()], None);
     needed.sort_unstable();

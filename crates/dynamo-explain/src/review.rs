@@ -25,7 +25,7 @@ const MOST_DISCARDS: usize = 3;
 /// All that `dynamo check` concludes from a trace.
 #[derive(Clone, Debug)]
 pub struct Review {
-    /// The same as [`dynamo_check::results::confirmed_findings`].
+    /// The findings of all checks, as [`dynamo_check::results::confirmed_findings`] returns them.
     pub findings: Vec<Finding>,
     /// What clients experienced.
     pub summary: Summary,
@@ -81,7 +81,7 @@ pub fn report(run: &Run) -> String {
     text
 }
 
-/// Writes it row by row.
+/// Checks a run and writes its report, row by row.
 pub async fn check_and_write_report(
     run: &Run,
     text: &mut dyn Write,
@@ -94,7 +94,7 @@ pub async fn check_and_write_report(
     write_report(run, &findings, timeouts.as_deref(), text, slicer).await
 }
 
-/// The same for a run that has been checked.
+/// Writes the report of a run that has already been checked, row by row.
 pub async fn write_report(
     run: &Run,
     findings: &[Finding],

@@ -98,7 +98,7 @@ pub enum State {
 }
 
 impl Walkthrough {
-    /// That of a request in a view of a run, unless it has not begun.
+    /// The walkthrough of a request, or `None` if the request has not begun in the view.
     pub fn of(sources: &Sources<'_>, view: &View, request: RequestId) -> Option<Self> {
         let Sources { run, audit, outages, .. } = *sources;
         let trace = run.trace();
@@ -160,7 +160,7 @@ struct Writer<'a> {
     primaries: Vec<NodeId>,
     /// What went wrong and the faults behind that, if the request did not succeed.
     failure: Vec<Claim>,
-    /// The part of that which led to the client's result.
+    /// The causes of the client's result, if the request did not succeed.
     causes: Vec<Statement>,
     /// What made it wait or count a fallback, if it succeeded.
     delay: Option<Delay<'a>>,

@@ -24,7 +24,7 @@ pub fn failure(script: Script, from: &str, most_tries: u32) -> Option<Failure> {
     failure_with::<Node>(script, from, most_tries)
 }
 
-/// The same with `A` as its nodes.
+/// Minimizes a script that violates a check. Like `failure`, but with `A` as the nodes.
 pub fn failure_with<A: Actor + Clone + 'static>(
     script: Script,
     from: &str,

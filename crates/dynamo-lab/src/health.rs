@@ -34,7 +34,7 @@ pub struct Interval {
     pub latencies: Histogram,
     /// Their sum, in microseconds.
     waited: u64,
-    /// The slowest of those.
+    /// The latency and the event of the slowest request that did not fail.
     pub slowest: Option<(Duration, EventId)>,
     /// The first stale read, and the first failed request.
     pub examples: [Option<EventId>; 2],
@@ -107,7 +107,7 @@ fn share(part: u64, of: u64) -> String {
 /// The health of a run from its start up to some time.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Timeline {
-    /// That time.
+    /// The time at which the timeline ends.
     pub end: Time,
     /// The intervals. A request belongs to the one in which it ended.
     pub intervals: Vec<Interval>,
@@ -119,7 +119,7 @@ pub struct Timeline {
     pub puts: Interval,
     /// The writes that were lost in that period.
     pub lost_writes: usize,
-    /// The name of that period, if it has one.
+    /// The name of the counted period, if it has one.
     pub period_name: Option<String>,
     /// The faults and changes.
     pub bands: Vec<Band>,
@@ -139,7 +139,7 @@ impl Timeline {
         Timeline::new(&health, run.trace(), until, length)
     }
 
-    /// The same from a health that has followed the trace.
+    /// The timeline of a run up to a time, from a `Health` that has already followed the trace.
     pub fn new(health: &Health, trace: &Trace, until: Time, length: Duration) -> Self {
         let mut timeline = Timeline::default();
         timeline.extend(health, until, length);

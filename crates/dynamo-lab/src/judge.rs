@@ -65,7 +65,7 @@ pub fn judge(script: &Script) -> Verdict {
     judge_with::<Node>(script)
 }
 
-/// The same with `A` as its nodes.
+/// Plays a script up to its horizon, under all checks, with `A` as the nodes.
 pub fn judge_with<A: Actor + Clone + 'static>(script: &Script) -> Verdict {
     play::<A>(script, Checks::all::<A>(script), false)
 }
@@ -75,7 +75,7 @@ pub fn judge_until_violation(script: &Script) -> Verdict {
     judge_until_violation_with::<Node>(script)
 }
 
-/// The same with `A` as its nodes.
+/// Plays a script up to the first violation, or else up to its horizon, with `A` as the nodes.
 pub(crate) fn judge_until_violation_with<A: Actor + Clone + 'static>(script: &Script) -> Verdict {
     play::<A>(script, Checks::all::<A>(script), true)
 }

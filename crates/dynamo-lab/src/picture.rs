@@ -54,7 +54,7 @@ pub struct Place {
 pub struct Picture {
     /// What is drawn.
     pub chart: Chart,
-    /// As the chart has its points.
+    /// The places of the points of each line, in the order of the chart.
     pub places: Vec<Vec<Place>>,
     /// How many requests failed, if the chart shows only those that succeeded, and a warning if
     /// runs were truncated.

@@ -67,7 +67,8 @@ pub struct Answers {
     pub lost_write: Option<u8>,
     /// Assumes that nodes go down before the put starts, and that no message is lost or late.
     pub failed_put: Option<Outage>,
-    /// The same for a get.
+    /// The smallest outage in which a get can fail. Assumes that nodes go down before the get
+    /// starts, and that no message is lost or late.
     pub failed_get: Option<Outage>,
     /// No R or W prevents a conflict.
     pub conflict: Option<Conflict>,

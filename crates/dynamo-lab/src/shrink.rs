@@ -142,8 +142,8 @@ impl<F: FnMut(&Script) -> bool> Shrinker<F> {
     }
 }
 
-/// The same commands with the names of the first `nodes` nodes only. What was n1 is the node after
-/// `first` others.
+/// Renames the nodes in a script's commands so that only the first `nodes` nodes occur. What was n1
+/// becomes the node after `first` others.
 fn rename_nodes(script: &Script, nodes: u16, first: u16) -> Option<Script> {
     let rename = |word: &str| {
         let number = word.strip_prefix('n').and_then(|number| number.parse::<u16>().ok());

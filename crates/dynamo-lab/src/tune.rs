@@ -49,7 +49,7 @@ const RAREST: f64 = 0.05;
 pub enum Depth {
     /// The recommendation and its alternatives.
     Advice,
-    /// Each of those under every failure.
+    /// The recommendation and its alternatives, each under every failure.
     #[default]
     Grid,
     /// A full trial of every configuration.
@@ -67,7 +67,8 @@ pub struct Trial {
     pub result: CellResult,
     /// What all clients experienced.
     pub figures: Figures,
-    /// The same for each side of a partition or a lost data centre, with its name.
+    /// What the clients on each side of a partition or a lost data centre experienced, with the
+    /// name of the side.
     pub sides: Vec<(&'static str, Figures)>,
     /// Its worst kind of outcome in some run.
     pub example: Option<SampleRun>,

@@ -22,7 +22,7 @@ at 20s restart n2
 until 60s
 ";
 
-/// The same outage under other settings.
+/// A run of `OUTAGE` under these settings.
 fn outage_with(settings: &str) -> Run {
     run(&format!("dynamo 1\nsetup nodes=5 n=3 seed=7 {settings}\n{OUTAGE}"))
 }

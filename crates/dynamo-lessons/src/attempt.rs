@@ -25,7 +25,8 @@ impl LessonStep {
         self.goal_reached_with(run, until, None)
     }
 
-    /// The same, without auditing the run again if the caller has an audit of it.
+    /// When the run first reaches this step's goal. Like `goal_reached`, but it does not audit the
+    /// run again if the caller has an audit of it.
     pub fn goal_reached_with(
         &self,
         run: &Run,
@@ -43,7 +44,8 @@ impl LessonStep {
         self.feedback_with(run, until, None)
     }
 
-    /// The same with an audit of the run.
+    /// Why a run falls short of this step's goal. Like `feedback`, but it uses the caller's audit
+    /// of the run, if there is one.
     pub fn feedback_with(&self, run: &Run, until: Moment, audit: Option<&Audit>) -> Vec<Block> {
         self.feedback_for(Audience::Student, run, until, audit)
     }

@@ -23,7 +23,7 @@ impl Event {
         Event::parse_in(text, &Setup::default())
     }
 
-    /// Also accepts the node names of a setup.
+    /// Reads an event. Like `parse`, but also accepts the node names of a setup.
     pub(crate) fn parse_in(text: &str, setup: &Setup) -> Result<Event, String> {
         let name = text.split_whitespace().next().unwrap_or_default();
         if event_name(name).is_some() {

@@ -43,7 +43,7 @@ struct Reader {
     warnings: Warnings,
     /// Whether an `until` ends its block even above a `goal`, as it did up to version 0.2.1.
     stops_at_until: bool,
-    /// Whether such a goal has been read.
+    /// Whether a `goal` below an `until` has been read.
     has_late_goal: bool,
 }
 

@@ -29,7 +29,7 @@ pub struct Trial {
 }
 
 impl Trial {
-    /// Delays the first of those commands that came too early in a run, with all later ones.
+    /// Delays the first command in `waits` that came too early in a run, with all later ones.
     fn delay(&mut self, run: &Run) -> Option<()> {
         while let Some((index, client)) = self.waits.pop() {
             let at = moment(&self.commands[index])?;
@@ -55,7 +55,7 @@ pub struct Trials {
 }
 
 impl Trials {
-    /// Those of a step, if it is an exercise. The solution comes first, and waiting second.
+    /// The trials of a step, if it is an exercise. The solution comes first, and waiting second.
     pub fn of(lesson: &Lesson, index: usize) -> Option<Trials> {
         let step = lesson.steps.get(index)?.clone();
         let Act::Goal(goal) = step.act.clone() else { return None };

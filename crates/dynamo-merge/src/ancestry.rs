@@ -71,7 +71,7 @@ impl Ancestry {
         Ancestry { versions, siblings, pasts, bases, earlier, common }
     }
 
-    /// The same siblings as a client knows them.
+    /// The ancestry as a client knows it: only the siblings, without their ancestors.
     pub(super) fn without_past(&self) -> Ancestry {
         let alone = |it: &usize| Version { parents: Vec::new(), ..self.versions[*it].clone() };
         Ancestry::new(self.siblings.iter().map(alone).collect(), (0..self.siblings.len()).collect())

@@ -30,7 +30,8 @@ impl Comparison {
         Comparison::with_rule(ancestry, draft, is_exercise, text_rule(draft))
     }
 
-    /// The same with a given rule for reading plain texts.
+    /// Compares siblings and the value that a draft has typed, with a given rule for reading plain
+    /// texts.
     pub(super) fn with_rule(
         ancestry: &Rc<Ancestry>,
         draft: &Draft,

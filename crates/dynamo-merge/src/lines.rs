@@ -20,7 +20,8 @@ impl Comparison {
         sentences::reflow(card_order::in_own_orders(&lines, orders), self.rows())
     }
 
-    /// The same in the order of the result, for a layout in which the siblings have no cards.
+    /// The lines of the siblings and of the result, all in the order of the result. This is for a
+    /// layout in which the siblings have no cards.
     pub fn lines_of_result(&self, draft: &Draft) -> Vec<CardLine> {
         let (lines, _) = self.lines_and_orders(draft);
         sentences::reflow(lines, self.rows())

@@ -94,7 +94,7 @@ enum Reading {
     Any,
     /// A line of comma-separated fields.
     Line,
-    /// One of those fields.
+    /// One field of a comma-separated line.
     Field,
 }
 

@@ -210,7 +210,7 @@ pub struct Layout {
     pub scale: f64,
     /// The width of the narrowest client.
     pub client_step: f64,
-    /// That width as a fraction of the largest that there is.
+    /// The width of the narrowest client as a fraction of the largest that there is.
     pub client_scale: f64,
 }
 

@@ -212,8 +212,8 @@ impl<'a> Drawing<'a> {
         self.next_layers(wanted, &mut Geometry::default())
     }
 
-    /// The same for a frame of an animation. If only messages are wanted, they move between the
-    /// tiles of the frame before, so that those need not be fitted again.
+    /// The wanted layers for a frame of an animation. If only messages are wanted, they move
+    /// between the tiles of the frame before, so that those need not be fitted again.
     pub fn next_layers<const N: usize>(
         &self,
         wanted: [Layer; N],

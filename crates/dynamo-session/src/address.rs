@@ -33,7 +33,7 @@ pub fn asked(hash: &str, new_seed: fn() -> u32) -> Option<Action> {
     }
 }
 
-/// The same for a parsed address.
+/// The action that opens a parsed address. `None` stands for free play.
 pub fn opening(route: Route, new_seed: fn() -> u32) -> Option<Action> {
     Some(match route {
         Route::Free => return None,
@@ -94,7 +94,7 @@ pub fn fragment(session: &Session) -> Result<String, String> {
     )
 }
 
-/// The same for an embed, which opens neither an explanation nor a replay.
+/// The part after the `#` of an embed's address, which opens neither an explanation nor a replay.
 pub fn embedded_fragment(session: &Session) -> Result<String, String> {
     fragment_with(session, false, Period::WholeRun)
 }

@@ -51,7 +51,7 @@ pub struct Contents<Run = SharedRun, Other = Comparison> {
     pub tree: Rc<BranchTree>,
     /// The branch that is shown.
     pub place: Place,
-    /// The run of that branch, and never a variant of it: this is what is stored and graded.
+    /// The run of the shown branch, and never a variant of it: this is what is stored and graded.
     pub run: Run,
     /// The second run, if two runs are compared.
     pub comparison: Option<Other>,
@@ -245,7 +245,7 @@ impl Document {
         matches!(self.activity, Activity::Lesson(_))
     }
 
-    /// That lesson, also while an attempt or a solution is shown.
+    /// The lesson whose text the reader follows, also while an attempt or a solution is shown.
     pub fn followed_lesson(&self) -> Option<&Study> {
         self.study().filter(|_| self.is_lesson())
     }
@@ -292,7 +292,8 @@ impl Document {
         self.comparison.as_ref()?.variant.as_ref()
     }
 
-    /// The run of one side of that comparison. Without one, there is only the user's run.
+    /// The run of one side of the comparison with a variant. Without one, there is only the user's
+    /// run.
     pub(super) fn run_of(&self, side: Side) -> &SharedRun {
         match &self.comparison {
             Some(other) if side == Side::Variant && other.variant.is_some() => &other.run,

@@ -42,7 +42,8 @@ pub fn opening(text: &str) -> Result<Action, Unreadable> {
     Ok(Action::Navigate(Navigate::Open(Box::new(text.parse().map_err(Unreadable::Run)?))))
 }
 
-/// The same for the editor's Apply, which also refuses a script that would not do what it says.
+/// The action for the editor's Apply. Like [`opening`], but it also refuses a script that would not
+/// do what it says.
 pub fn applying(text: &str) -> Result<Action, Unreadable> {
     let action = opening(text)?;
     misreading_in(text).map_or(Ok(action), |error| Err(Unreadable::Run(error)))

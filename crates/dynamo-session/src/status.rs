@@ -31,7 +31,7 @@ pub enum Concern {
     Fault,
     /// A membership change or a repair that waits for such a fault to end.
     Blocked,
-    /// One that needs only time.
+    /// A membership change or a repair that needs only time.
     Changing,
     /// Hints, or replicas that have yet to move to their new nodes.
     Handoff,
@@ -48,7 +48,7 @@ pub enum Concern {
 pub struct Remedy {
     /// Its accessible name.
     pub name: String,
-    /// The part of that name which is shown where room is short.
+    /// The part of `name` that is shown where room is short.
     pub label: String,
     /// What it does.
     pub command: Command,

@@ -31,7 +31,7 @@ fn caption(session: &Session) -> String {
         .unwrap_or_default()
 }
 
-/// The same run for somebody who has read no caption yet.
+/// A session with this session's run, for somebody who has read no caption yet.
 fn newcomer(session: &Session) -> Session {
     Session::default()
         .reduce(Stored::Open { saved: Box::new(session.saved()), is_own: session.is_own() })
@@ -49,7 +49,8 @@ pub struct Viewing {
     pub words: usize,
     /// The time until the pause, in seconds.
     pub playing: f64,
-    /// The same, plus what is left to read of the last caption at 250 words a minute.
+    /// The time until the pause, plus what is left to read of the last caption at 250 words a
+    /// minute.
     pub seconds: f64,
 }
 

@@ -1,4 +1,4 @@
-//! The same clicks tell the same story at any pace.
+//! A sequence of clicks tells the same story at any pace.
 
 mod exercises;
 mod tour;

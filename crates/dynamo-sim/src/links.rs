@@ -32,7 +32,7 @@ impl Links {
         Links { client_zones, zone_delay: setup.zone_delay, ..Links::default() }
     }
 
-    /// The same links without any fault.
+    /// These links without any fault.
     pub fn without_faults(&self) -> Self {
         let client_zones = self.client_zones.clone();
         Links { client_zones, zone_delay: self.zone_delay, ..Links::default() }

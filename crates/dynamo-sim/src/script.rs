@@ -207,7 +207,7 @@ impl Script {
         self.lines.iter().map(number).max().unwrap_or(0).saturating_add(1)
     }
 
-    /// The same run without comments but the title.
+    /// This script without any comment but the title.
     pub fn without_comments(&self) -> Script {
         let mut script = self.clone();
         script.about.truncate(1);

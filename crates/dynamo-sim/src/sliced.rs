@@ -14,7 +14,7 @@ use std::task::{Context, Poll, Waker};
 pub struct Phase {
     /// What it does now, such as "Checking the run".
     pub name: &'static str,
-    /// How much of that is done.
+    /// How much of the phase is done.
     pub percent: u64,
 }
 

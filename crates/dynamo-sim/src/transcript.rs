@@ -91,7 +91,7 @@ pub fn rows(trace: &Trace, until: Time) -> Vec<TranscriptRow> {
     each_row(trace, until).collect()
 }
 
-/// The same, one at a time.
+/// The rows of a transcript up to a time, as an iterator.
 #[doc(hidden)]
 pub fn each_row(trace: &Trace, until: Time) -> impl Iterator<Item = TranscriptRow> {
     let mut rows = at_once(async |slicer| Rows::of(trace, slicer).await);

@@ -55,9 +55,9 @@ pub struct View {
     pub losses: Vec<LostFlight>,
     /// Every operation so far.
     pub requests: ByRequest<Shared<RequestView>>,
-    /// Those that have not ended.
+    /// The operations that have not ended.
     pub under_way: Set<RequestId>,
-    /// Those that ended within `LATELY` of the last end, and when.
+    /// The operations that ended within `LATELY` of the last end, and when.
     pub ends: Vec<(Time, RequestId)>,
     /// What commands have made of the links.
     pub links: Links,
@@ -278,7 +278,7 @@ impl View {
         kept.unwrap_or(&self.founding)
     }
 
-    /// The same of the node that knows the most changes.
+    /// The membership of the node that knows the most changes.
     pub fn newest(&self) -> &Membership {
         let kept = self.nodes.values().filter_map(|node| node.membership.as_deref());
         let first: &Membership = &self.founding;

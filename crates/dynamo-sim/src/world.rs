@@ -105,9 +105,9 @@ pub struct World<A = Node> {
     clients: Clients,
     /// Nodes that were told to leave or were removed. Load balancers know at once.
     retired: Set<NodeId>,
-    /// Those of them that were told to join again. They serve once they have heard of it.
+    /// Retired nodes that were told to join again. They serve once they have heard of it.
     rejoining: Set<NodeId>,
-    /// Those of them that were given up as dead. They may not know it.
+    /// Retired nodes that were given up as dead. They may not know it.
     given_up: Set<NodeId>,
     /// The node that was last told to change N, unless it has crashed or rejected that since.
     resizing: Option<NodeId>,
@@ -174,7 +174,8 @@ impl World {
 }
 
 impl<A: Actor> World<A> {
-    /// The same with other processes than [`Node`].
+    /// The world of a script before its first event, with `A` as its processes in place of
+    /// [`Node`].
     pub fn with_actors(script: &Script, recorder: &mut dyn Recorder) -> World<A> {
         let setup = script.setup.clone();
         let ring = setup.ring();

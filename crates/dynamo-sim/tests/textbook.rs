@@ -4,7 +4,8 @@ use dynamo_core::{NodeId, Strategy};
 use dynamo_sim::script::{SETTINGS, unused_settings};
 use dynamo_sim::{Script, Setup};
 
-/// The same wherever `textbook` stands, and after printing.
+/// The textbook setup with these fields. Asserts that neither the position of `textbook` nor
+/// printing changes the script.
 fn with(fields: &str) -> Script {
     let script: Script = format!("setup textbook {fields}").parse().expect(fields);
     assert_eq!(format!("Setup {fields} TextBook").parse().as_ref(), Ok(&script));

@@ -52,7 +52,7 @@ const CARGO_MUTANTS: &str = "27.1.0";
 const PAGE_TARGET: &str = "wasm32-unknown-unknown";
 const NO_STD_TARGET: &str = "x86_64-unknown-none";
 
-/// Those of the tools that are not there in a usable version.
+/// The given tools that are not installed in a usable version.
 fn missing(tools: &[Tool]) -> Outcome<Vec<Tool>> {
     let mut missing = Vec::new();
     for tool in tools {

@@ -51,7 +51,7 @@ impl Tamper for AgreesToAll {
     }
 }
 
-/// The same, and does not wait long for what may still be on its way.
+/// Agrees to garbage-collect every tombstone, and does not wait long for messages in flight.
 #[derive(Clone, Default)]
 pub struct ReapsEarly {
     agrees: AgreesToAll,

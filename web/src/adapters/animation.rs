@@ -28,7 +28,7 @@ pub(crate) fn of(session: &Session, stage: Option<(f64, f64)>) -> String {
     at_once(async |slicer| with_view(session, stage, None, slicer).await)
 }
 
-/// The same, with the picture of a view below the caption.
+/// The animation of a run. Like `of`, but with the picture of a view below the caption.
 pub(super) async fn with_view(
     session: &Session,
     stage: Option<(f64, f64)>,

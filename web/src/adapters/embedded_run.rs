@@ -18,7 +18,8 @@ use crate::state::store::Dispatch;
 /// The messages with which a page changes the run, or how far it has played.
 const COMMANDS: [&str; 6] =
     ["dynamo.act", "dynamo.queue", "dynamo.play", "dynamo.pause", "dynamo.reset", "dynamo.step"];
-/// The fields of `dynamo.set` that do so too. A page sets `theme` only to match its own.
+/// The fields of `dynamo.set` with which a page changes the run, or how far it has played. A page
+/// sets `theme` only to match its own.
 const DIRECTING_FIELDS: [&str; 5] = ["play", "t", "step", "mode", "view"];
 
 /// The state with the reader's earlier commands. `given` is what the address opens.

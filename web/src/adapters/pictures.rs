@@ -39,7 +39,7 @@ const FINENESS: f64 = 2.0;
 pub(crate) enum Export {
     /// The stage as an SVG file.
     Svg,
-    /// The same in dots.
+    /// The stage as a PNG file.
     Png,
     /// What an embed shows until it plays, as an SVG file.
     Poster,

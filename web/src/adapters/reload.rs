@@ -40,7 +40,7 @@ const STEPS: &str = "steps";
 const ADDING: &str = "adding";
 /// In storage, from a panic to the next load: whether it was a repeated one, then the hash of the address.
 const PANIC: &str = "panic";
-/// Those that describe one page, and which the tab's next page overwrites.
+/// The storage keys that describe one page, and which the tab's next page overwrites.
 const VIEW_NOTES: [&str; 5] = [MODE, MERGE, CONFLICT, TYPED, ADDING];
 
 thread_local! {

@@ -23,7 +23,7 @@ const LOOKS: [&str; 13] = [
 /// The elements that get their looks between two pauses.
 const ELEMENTS: usize = 300;
 
-/// The same picture with all its looks as attributes of its shapes.
+/// Rewrites a drawn picture so that all its styles are attributes of its shapes.
 pub(super) async fn written_out(drawn: &str, slicer: &Slicer) -> Option<String> {
     let document = window()?.document()?;
     let element = document.create_element("div").ok()?;

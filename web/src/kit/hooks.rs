@@ -70,8 +70,8 @@ pub(crate) fn use_size(node: &NodeRef) -> (f64, f64) {
     use_size_beside(node, false)
 }
 
-/// The same for an element that shares its room with a neighbour. When that comes or goes, the
-/// element is measured at once, so that it is not first drawn for its old size.
+/// The size of an element that shares its room with a neighbour, in pixels. When the neighbour
+/// comes or goes, the element is measured at once, so that it is not first drawn for its old size.
 #[hook]
 pub(crate) fn use_size_beside(node: &NodeRef, has_neighbour: bool) -> (f64, f64) {
     let size = use_mut_ref(|| (0.0, 0.0));

@@ -22,7 +22,7 @@ pub(crate) fn woven<const MANY: usize>(
     weave(&text(holes), things.into())
 }
 
-/// The same for a text that already has its placeholders.
+/// Replaces the placeholders in a text with their elements.
 fn weave(text: &str, mut things: Vec<Html>) -> Html {
     let hole = |c: char| HOLES.iter().position(|hole| *hole == c);
     let mut holes = text.chars().filter_map(hole);

@@ -27,7 +27,8 @@ pub(crate) fn question(dispatch: &Dispatch, session: &Session) -> Option<Rc<Resu
     dispatch.workspace().homework.question(session)
 }
 
-/// The same, which goes when another embed of the lesson gets the answer.
+/// The question about earlier work, which disappears when another embed of the lesson gets the
+/// answer.
 #[hook]
 pub(crate) fn use_question(session: &Session, dispatch: &Dispatch) -> Option<Rc<ResumeQuestion>> {
     let dispatch = dispatch.clone();

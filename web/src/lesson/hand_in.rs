@@ -99,7 +99,7 @@ fn text(dispatch: &Dispatch, study: &Study, name: &str) -> String {
     dispatch.workspace().homework.text_to_hand_in(name, study, &results, page.as_deref())
 }
 
-/// The same click handler, which also notes that the work is handed in with this name.
+/// Wraps a click handler so that it also notes that the work is handed in with this name.
 fn noting_name(
     handler: Callback<MouseEvent>,
     dispatch: &Dispatch,

@@ -68,7 +68,7 @@ pub(crate) fn open_new_problems(dispatch: &Dispatch, set: PracticeSet) {
     dispatch.send(HomeworkChange::Practise(new_problems(set)));
 }
 
-/// The same as a click handler.
+/// A click handler that opens new problems of a set, as the reader's own practice.
 pub(crate) fn practise(dispatch: &Dispatch, set: PracticeSet) -> Callback<MouseEvent> {
     let dispatch = dispatch.clone();
     Callback::from(move |_| open_new_problems(&dispatch, set))

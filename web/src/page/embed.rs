@@ -50,7 +50,7 @@ use dynamo_session::store::dialogs::Open;
 pub(crate) struct EmbedProps {
     /// The state of the page.
     pub session: Rc<Session>,
-    /// The state that is drawn: the same, or else its poster.
+    /// The state that is drawn: `session`, or else its poster.
     pub pictured: Rc<Session>,
     /// The run in that state.
     pub shown: Shown,

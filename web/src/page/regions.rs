@@ -16,7 +16,7 @@ pub(crate) enum Part {
     Desk(Desk),
     /// The ring and its caption. In an embed, a view may share their region.
     Ring,
-    /// The same with room for only the caption.
+    /// The region of the ring when it has room for only the caption.
     Caption,
     /// The ring of an open practice problem, which has no run yet.
     Figure,
@@ -45,7 +45,7 @@ pub(crate) enum Desk {
     RingProblem,
     /// A presented lesson.
     Slide,
-    /// The same at a question that has no run.
+    /// A presented lesson at a question that has no run.
     TextSlide,
 }
 

@@ -39,7 +39,8 @@ pub(crate) struct Now {
     is_searching: bool,
 }
 
-/// The same at every moment while no tool is open, so that none is drawn again.
+/// The state of playback that tools show. It is constant while no tool is open, so that none is
+/// drawn again.
 pub(crate) fn now(session: &Session) -> Now {
     match session.overlays.tool() {
         Some(_) => Now {

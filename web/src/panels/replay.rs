@@ -12,7 +12,7 @@ pub(crate) fn offer(offer: &Offer, dispatch: &Dispatch) -> Html {
     html! { <div class="replay-offer"><p>{ &offer.statement }</p>{ button(offer, dispatch) }</div> }
 }
 
-/// The button of that offer alone.
+/// The button of an offer to replay, without its statement.
 pub(crate) fn button(offer: &Offer, dispatch: &Dispatch) -> Html {
     let onclick = dispatch.callback::<MouseEvent>(Replaying::Open(offer.what_if.clone()));
     tag::command_button("button is-small is-main replay-offer-button", &offer.question, onclick)

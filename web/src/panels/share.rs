@@ -84,7 +84,8 @@ fn warnings(session: &Session, dispatch: &Dispatch) -> Vec<String> {
     all
 }
 
-/// Those warnings, and whether an edit has made a new link.
+/// The warnings about what the author may not want to give to students, and one more if an edit has
+/// made a new link.
 #[hook]
 fn use_warnings(session: &Session, subject: &Subject) -> Vec<String> {
     let dispatch = use_dispatch();

@@ -19,7 +19,7 @@ use dynamo_session::store::dialogs::Open;
 
 /// The number of characters that are shown in place.
 const SHORT: usize = 48;
-/// The same for each of several siblings.
+/// The number of characters that are shown in place for each of several siblings.
 const SHORT_SIBLING: usize = 24;
 
 /// How a version looks everywhere on the page.

@@ -145,12 +145,12 @@ impl ControlSet {
         controls.iter().fold(ControlSet::default(), |set, control| set.with(*control, true))
     }
 
-    /// The same with a control, or else without it.
+    /// This set with a control if `is_included`, or else without it.
     pub(crate) fn with(self, control: Control, is_included: bool) -> ControlSet {
         ControlSet(if is_included { self.0 | control.bit() } else { self.0 & !control.bit() })
     }
 
-    /// The same with the controls that these need, and without one that another includes.
+    /// This set with the controls that its members need, and without one that another includes.
     pub(crate) fn completed(self) -> ControlSet {
         // A client can delete only what it has read.
         let has_get = self.has(Control::Get) || self.has(Control::Delete);

@@ -36,7 +36,8 @@ const LONGEST_RELOAD: f64 = 2_000.0;
 
 /// Which embed this is.
 pub(crate) struct Identity {
-    /// The same after Back and a reload, and different for every other embed in the tab.
+    /// A name that survives Back and a reload, and differs from that of every other embed in the
+    /// tab.
     pub name: String,
     /// Whether its page has just replaced it, so that earlier commands are not meant for it.
     pub is_replacement: bool,

@@ -84,7 +84,8 @@ pub(crate) fn hash() -> String {
     repaired().hash
 }
 
-/// The same, with the parts that had to be left out.
+/// The repaired part of the address from the `#` on, with the names of the parts that had to be
+/// left out.
 pub(crate) fn repaired() -> Repaired {
     thread_local! {
         /// The last hash and its repair, which may have to unpack a script.

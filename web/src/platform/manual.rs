@@ -11,7 +11,7 @@ pub(crate) fn address(section: &str) -> Option<String> {
     Some(tag.get_attribute("href")? + section)
 }
 
-/// A link to such a section, or nothing.
+/// A link to a section of the manual, or nothing if this copy has no manual.
 pub(crate) fn link(section: &'static str, text: &'static str) -> Html {
     let Some(href) = address(section) else { return Html::default() };
     html! { <p class="manual-link"><a {href} target="_blank">{ text }</a></p> }

@@ -43,7 +43,7 @@ fn opens_free_play() -> bool {
 }
 
 impl Query {
-    /// That of this window. It is read once, because a new query loads the page again.
+    /// The query of this window. It is read once, because a new query loads the page again.
     pub(crate) fn current() -> Query {
         CURRENT.get()
     }

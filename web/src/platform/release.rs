@@ -1,6 +1,7 @@
 //! The directory of this version, such as `/0.3.0/`, which the next release does not replace.
 //!
-//! The same build is published with and without it, so only the server knows whether it exists.
+//! One build is published both with and without this directory, so only the server knows whether it
+//! exists.
 
 use std::cell::Cell;
 

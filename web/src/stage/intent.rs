@@ -29,8 +29,8 @@ pub(crate) enum Intent {
 }
 
 impl Intent {
-    /// That of a press on an item, or on one of its buttons. Without either, it was on empty space.
-    /// A button whose message has moved on asks for nothing.
+    /// The intent of a press on an item, or on one of its buttons. Without either, the press was on
+    /// empty space. A button whose message has moved on asks for nothing.
     pub(crate) fn of(
         sight: &RingData,
         touch: Option<Touch>,

@@ -30,7 +30,8 @@ const STOPS_LAST: usize = 40;
 /// How long tiles stay the same under fast traffic, so that they can be read; in microseconds.
 const TILES_LAST: u64 = 500_000;
 
-/// The same for All keys in a crowd, which plays slowly but changes as often; in frames.
+/// For how many frames tiles stay the same in All keys with a crowd, which plays slowly but changes
+/// as often as fast traffic.
 const KEYS_LAST: usize = 30;
 
 /// The layers that do not change with every frame.

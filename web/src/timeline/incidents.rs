@@ -23,7 +23,7 @@ pub(crate) struct IncidentsProps {
     pub axis: Rc<Axis>,
     /// The names of the steps.
     pub labels: Rc<Vec<Label>>,
-    /// How many of them may be shown.
+    /// How many of the names of the steps may be shown.
     pub known: usize,
     /// The index of the current step.
     pub current: Option<usize>,

@@ -8,7 +8,8 @@ use yew::prelude::*;
 use crate::kit::tag;
 use crate::state::store::Dispatch;
 
-/// A warning for each of them, with a button that deletes it.
+/// A warning for each caption or question whose step no longer happens, with a button that deletes
+/// it.
 pub(crate) fn notes(run: &SharedRun, dispatch: &Dispatch) -> Html {
     let warning = |note: LooseNote| {
         let text = format!(

@@ -27,8 +27,8 @@ impl Press {
         })
     }
 
-    /// The same press after a move. A finger has to begin sideways, or else the browser takes it
-    /// over and scrolls.
+    /// This press after the pointer has moved. A finger has to begin sideways, or else the browser
+    /// takes it over and scrolls.
     pub(crate) fn moved(self, event: &PointerEvent) -> Press {
         let dx = self.x.abs_diff(event.client_x());
         let dy = self.y.abs_diff(event.client_y());

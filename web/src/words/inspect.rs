@@ -33,7 +33,8 @@ fn differences(view: &View, focus: Option<&Key>, node: NodeId) -> Vec<String> {
     all.iter().map(|it| beliefs::said(it, node, &letters, Names::of(view))).collect()
 }
 
-/// The same in one sentence.
+/// How the view of a node differs from the actual state: the first difference, and how many more
+/// there are.
 pub(crate) fn viewed_node(view: &View, focus: Option<&Key>, node: NodeId) -> String {
     let all = differences(view, focus, node);
     match all.as_slice() {

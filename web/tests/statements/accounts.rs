@@ -20,7 +20,7 @@ struct Audited {
     verdicts: Verdicts,
     /// The failed and flagged requests.
     asked: usize,
-    /// Those of them without a cause.
+    /// The failed and flagged requests without a cause.
     unexplained: Vec<String>,
     /// The quorums that were met, and those of them whose nodes are not known.
     met: usize,

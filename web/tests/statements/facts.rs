@@ -355,12 +355,12 @@ impl<'a> Facts<'a> {
         readers
     }
 
-    /// The same facts just before a record. The view stays.
+    /// The facts just before a record, with the view unchanged.
     pub fn before(&self, event: EventId) -> Facts<'a> {
         Facts::new(self.trace, self.view, event.0 as usize)
     }
 
-    /// The same facts with only the responses since a coordinator last began a request anew.
+    /// The facts with only the responses since a coordinator last began a request anew.
     pub fn of_last_attempt(&self, id: RequestId, by: Endpoint) -> Facts<'a> {
         let (mut facts, mut is_open) = (Facts::new(self.trace, self.view, self.events), false);
         for (at, record) in self.trace.iter().take(self.events) {

@@ -52,7 +52,8 @@ impl<'a> Past<'a> {
         sets(&record.event)?.then_some(id)
     }
 
-    /// The same for a state that a crash ends.
+    /// The record that began a state of a node's process which still holds. `sets` tells whether a
+    /// record begins or ends the state, and a crash always ends it.
     fn process(
         self,
         node: NodeId,

@@ -17,9 +17,9 @@ use super::{Account, Attempt, Claim, End, Halt, MessageObstacle, Statement, Tran
 pub struct Failure {
     /// What went wrong on every path that the request took, in order.
     pub all: Vec<Statement>,
-    /// The part of that which led to the client's result.
+    /// What went wrong on the path that led to the client's result.
     pub decisive: Vec<Statement>,
-    /// The same for a short text, with faults first and in place of their symptoms.
+    /// The decisive reasons for a short text, with faults first and in place of their symptoms.
     pub causes: Vec<Statement>,
 }
 

@@ -30,7 +30,7 @@ pub struct Stall {
 }
 
 impl Stall {
-    /// That of the unfinished change.
+    /// The stall of the unfinished membership change, if a fault blocks it.
     pub fn of(view: &View) -> Option<Stall> {
         let (change, mut missing) = (unfinished(view)?.clone(), reach::unreachable(view));
         if missing.is_empty() {

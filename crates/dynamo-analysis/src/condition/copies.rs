@@ -44,7 +44,8 @@ pub struct Lack {
 }
 
 impl<'a> Copies<'a> {
-    /// Those of one key. A view does not show collected tombstones, so nothing counts as erased.
+    /// The replicas and hints of one key. A view does not show collected tombstones, so nothing
+    /// counts as garbage-collected.
     pub fn of(view: &'a View, key: &'a Key) -> Self {
         let mut copies = Copies::none(view, key);
         for (&node, state) in &view.nodes {
@@ -56,7 +57,7 @@ impl<'a> Copies<'a> {
         copies
     }
 
-    /// Those of many keys, which must be sorted, in one pass over the disks.
+    /// The replicas and hints of each key, in one pass over the disks. The keys must be sorted.
     pub(crate) fn of_all(view: &'a View, keys: &[&'a Key], tombstones: &Tombstones) -> Vec<Self> {
         let mut all: Vec<Self> = keys.iter().map(|key| Copies::none(view, key)).collect();
         let departed = departed(view);

@@ -20,7 +20,7 @@ pub enum Standing {
 }
 
 impl Standing {
-    /// That of a node.
+    /// The standing of a node in the newest membership of a view.
     pub fn of(view: &View, node: NodeId) -> Standing {
         let known = view.newest();
         let open = known.history.iter().filter(|(_, entry)| entry.stage != Stage::InEffect);

@@ -17,7 +17,7 @@ pub const TARGET: Duration = Duration::millis(300);
 pub struct Cost {
     /// Messages, copies included.
     pub messages: usize,
-    /// Those that were sent after the client had its answer.
+    /// The messages that were sent after the client had its response.
     pub afterwards: usize,
     /// Their bytes.
     pub bytes: usize,

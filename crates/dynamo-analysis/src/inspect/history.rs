@@ -179,8 +179,8 @@ fn interrupted<'a>(
     })
 }
 
-/// As they were stored, but none before one that it is newer than: a clock that is wrong can make
-/// a later write the older one.
+/// The indices of versions in the order of storing, but none before one that it is newer than: a
+/// clock that is wrong can make a later write the older one.
 fn order(pasts: &[Vec<Past<'_>>]) -> Vec<usize> {
     let mut order: Vec<usize> = Vec::new();
     for at in 0..pasts.len() {

@@ -25,7 +25,7 @@ pub struct Search {
     pub key: Key,
     /// The number of keys that both nodes replicate.
     pub shared: usize,
-    /// The bytes of those keys.
+    /// The bytes of the keys that both nodes replicate.
     pub bytes: usize,
     /// The levels below the root.
     pub levels: Vec<Level>,
@@ -270,14 +270,14 @@ impl Search {
 pub struct Reconciliation {
     /// What both store afterwards.
     pub merged: Versions,
-    /// The numbers of those versions.
+    /// The numbers of the versions that both store afterwards.
     pub kept: Vec<usize>,
     /// The numbers of the versions that they supersede.
     pub replaced: Vec<usize>,
 }
 
 impl Reconciliation {
-    /// That of the replicas which two nodes had.
+    /// The reconciliation of the replicas that two nodes had.
     pub fn of(had: &[Versions; 2], letters: &Letters) -> Self {
         let mut merged = had[0].clone();
         merged.merge(&had[1]);

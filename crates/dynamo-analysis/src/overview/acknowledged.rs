@@ -120,7 +120,8 @@ impl<'a> Acknowledged<'a> {
         }
     }
 
-    /// Those that a replica neither stores nor has superseded. An empty one lacks no tombstone.
+    /// A bit mask of the acknowledged versions that a replica neither stores nor has superseded. An
+    /// empty replica lacks no tombstone.
     pub(crate) fn lacked_by(&self, view: &View, replica: &Versions) -> u32 {
         if replica.includes(&self.versions) {
             return 0;

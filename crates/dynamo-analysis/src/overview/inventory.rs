@@ -28,7 +28,8 @@ pub enum State {
     Updating,
     /// It is a primary replica and stores nothing.
     Missing,
-    /// It is such a replica, and a write is about to reach it or it needs none.
+    /// It is a primary replica that stores nothing, and a write is about to reach it or it needs
+    /// none.
     Awaited,
     /// It stores a hint for another node.
     Hint,

@@ -45,7 +45,7 @@ impl<'a> Progress<'a> {
     }
 }
 
-/// The net effect of those steps. `Rebalance` describes the fields.
+/// The net effect of the steps that copied or dropped replicas. `Rebalance` describes the fields.
 #[derive(Default)]
 pub(super) struct Moves {
     pub moved: Vec<(NodeId, Key)>,

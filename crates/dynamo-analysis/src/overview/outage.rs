@@ -22,7 +22,7 @@ pub enum Risk {
     Stranded,
     /// No reachable node stores the key.
     Unreachable,
-    /// Some do, but all of them lack an acknowledged write.
+    /// Some reachable nodes store the key, but all of them lack an acknowledged write.
     Stale,
     /// One, although N is higher.
     One,
@@ -119,7 +119,7 @@ impl Outage {
         self.risks.iter().filter(|it| **it == risk).count() as u32
     }
 
-    /// One of them.
+    /// The first key that has a risk.
     pub fn example<'a>(&self, inventory: &'a Inventory, risk: Risk) -> Option<&'a Key> {
         Some(&inventory.spokes[self.risks.iter().position(|it| *it == risk)?].key)
     }

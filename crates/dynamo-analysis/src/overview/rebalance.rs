@@ -34,11 +34,11 @@ pub struct Rebalance {
     last_transfers: Map<(NodeId, NodeId), EventId>,
     /// How many replicas there are of the keys that existed then.
     pub replicas: u32,
-    /// How many of them modulo hashing would move, if the number of nodes changes.
+    /// How many replicas modulo hashing would move, if the number of nodes changes.
     pub modulo: Option<u32>,
     /// How many keys have a new owner, but no copy in the cluster that it could get.
     pub orphans: u32,
-    /// If there are such keys, the removed node that has them all.
+    /// If there are `orphans`, the removed node that has them all.
     pub orphans_on: Option<NodeId>,
     /// The replicas that have reached a new owner, sorted by node and key.
     moved: Vec<(NodeId, Key)>,
@@ -136,7 +136,8 @@ impl Rebalance {
         self.moved.len() as u32
     }
 
-    /// How many of them a write or a repair has brought, so that they needed no transfer.
+    /// How many of the moved replicas a write or a repair has brought, so that they needed no
+    /// transfer.
     pub fn moved_without_transfer(&self) -> u32 {
         self.moved() - self.flows.iter().map(|(_, count)| *count).sum::<u32>()
     }
@@ -212,7 +213,7 @@ pub struct Forecast {
     pub node: NodeId,
     /// The replicas that the ring would move.
     pub ring: u32,
-    /// Those that modulo hashing would move.
+    /// The replicas that modulo hashing would move.
     pub modulo: u32,
 }
 
@@ -258,7 +259,7 @@ pub fn share(ring: &Ring, node: NodeId) -> u32 {
     (ring.share(node) + 5_000) / 10_000
 }
 
-/// The smallest and the largest of those.
+/// The smallest and the largest percentage of the ring that a member owns.
 pub fn share_range(ring: &Ring) -> [u32; 2] {
     let shares = ring.members().iter().map(|it| share(ring, it.node));
     shares.fold([100, 0], |[least, most], it| [least.min(it), most.max(it)])

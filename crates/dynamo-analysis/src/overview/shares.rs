@@ -20,7 +20,7 @@ pub fn has_hashed_tokens(ring: &Ring) -> bool {
     usize::from(tokens) > most_listed(ring).max(ring.layout().even.into())
 }
 
-/// The same members with one hashed token, and with virtual nodes.
+/// Rings of this ring's members with one hashed token each, and with virtual nodes.
 pub fn alternatives(ring: &Ring) -> Vec<Ring> {
     let with_tokens = |tokens| ring.with_strategy(Strategy::RandomRanges { tokens }).ok();
     [with_one_hashed_token(ring), with_tokens(8), with_tokens(MANY_TOKENS)]
@@ -35,8 +35,8 @@ pub fn heaviest(ring: &Ring) -> Option<&Member> {
     ring.members().iter().any(|member| member.weight < heaviest.weight).then_some(heaviest)
 }
 
-/// The same members without virtual nodes. Dynamo never had evenly spaced tokens, so this is what
-/// virtual nodes improve on.
+/// A ring of this ring's members without virtual nodes. Dynamo never had evenly spaced tokens, so
+/// this is what virtual nodes improve on.
 pub fn with_one_hashed_token(ring: &Ring) -> Option<Ring> {
     Ring::new(ring.members(), Strategy::RandomRanges { tokens: 1 }).ok()
 }

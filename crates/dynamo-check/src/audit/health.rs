@@ -36,7 +36,7 @@ pub enum ClientOutcome {
 pub struct Response {
     /// When the client got it, or gave up.
     pub time: Time,
-    /// The record of that.
+    /// The record in which the client got the response, or gave up.
     pub event: EventId,
     /// The request.
     pub request: RequestId,

@@ -146,7 +146,8 @@ impl Faults {
         cause
     }
 
-    /// The same for a fault of a machine, which `sets` begins or ends.
+    /// The command that began a fault of a machine which held at some time in a span. `sets` tells
+    /// whether a command begins or ends that fault.
     fn machine(&self, end: Endpoint, span: Span, sets: Sets) -> Option<Source> {
         self.state(span, &|command| match *command {
             Command::Machine(node, fault) if end == node.into() => sets(fault),

@@ -119,7 +119,8 @@ impl Breaches {
         self.violated.as_ref().or(self.excused.as_ref()).or(self.counted.as_ref())
     }
 
-    /// The same with the number and the latest events of counted ones.
+    /// The first of the most severe breaches. A counted one also has the number of cases and their
+    /// latest events.
     pub(crate) fn worst(&self) -> Option<Breach> {
         let mut worst = self.first()?.clone();
         if let Status::Counted(cases) = &mut worst.found.status {

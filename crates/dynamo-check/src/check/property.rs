@@ -134,12 +134,12 @@ impl<'a> Step<'a> {
         Finding { guilty: vec![self.id], ..Finding::plain(self.breaches.check, Status::Violated) }
     }
 
-    /// The same with the rule that the event broke.
+    /// A finding that blames this event, and states the rule that it broke.
     pub(crate) fn broken(&self, rule: &str) -> Finding {
         Finding { statement: Some(rule.into()), ..self.breach() }
     }
 
-    /// The same for a put and its key.
+    /// A finding that blames this event, and names a put and its key.
     pub(crate) fn breach_of(&self, put: RequestId) -> Finding {
         let key = self.known.oracle.puts.key_of(put).cloned();
         Finding { request: Some(put), key, ..self.breach() }

@@ -45,7 +45,7 @@ pub enum Cause {
         is_last: bool,
         is_unflushed: bool,
     },
-    /// The same for a version that had replaced the put on that disk.
+    /// This record took a version from a disk on which that version had replaced the put.
     SuccessorLost { put: RequestId, node: NodeId, at: EventId },
     /// A message of this request arrived with a flipped bit.
     Corrupted(RequestId),
@@ -132,6 +132,7 @@ pub enum Conflict {
     OwnWrite,
     /// Its client had not read the version. The replays have not blamed the partition between them.
     Unread,
-    /// The same, and a replay without the partition had the same conflict.
+    /// Its client had not read the version, and a replay without the partition had the same
+    /// conflict.
     UnreadWithoutPartition,
 }

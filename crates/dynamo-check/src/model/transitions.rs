@@ -28,7 +28,7 @@ pub(crate) struct Transitions {
     sizes: Map<u8, EventId>,
     /// Nodes that were told to leave or were removed.
     retired: Set<NodeId>,
-    /// The same, also after they have joined again.
+    /// Nodes that were ever told to leave or were removed, even if they have joined again.
     pub(crate) departed: Set<NodeId>,
     /// The last wipe that destroyed the only record of a stage.
     pub(crate) regressed: Option<EventId>,

@@ -21,7 +21,7 @@ pub fn choice(advice: &Advice) -> String {
     text
 }
 
-/// The same with the grid, the model, and all configurations if they are asked for.
+/// The full report: the choice, the grid, the model, and all configurations if they are asked for.
 pub fn text(tuning: &Tuning, advice: &Advice, has_all: bool) -> String {
     let inputs = tuning.inputs();
     let mut text = format!("{}\n{}\n", choice(advice), grid(advice));

@@ -108,7 +108,7 @@ impl ClientRouter {
         }
     }
 
-    /// The same library in a zone, whose replicas make up its local quorums.
+    /// Places the router in a zone, whose replicas make up its local quorums.
     #[must_use]
     pub fn in_zone(mut self, zone: Option<Zone>) -> Self {
         self.coordinator.zone = zone;

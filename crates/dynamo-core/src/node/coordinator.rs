@@ -93,8 +93,8 @@ impl Round {
         self.asked.iter().map(|it| it.replica)
     }
 
-    /// The first of them on the clockwise walk whose answer counts. A fallback has the slot of the
-    /// primary that it replaces, but the walk reaches it only after all primaries.
+    /// The first asked replica on the clockwise walk whose response counts. A fallback has the slot
+    /// of the primary that it replaces, but the walk reaches it only after all primaries.
     pub fn first(&self) -> NodeId {
         let counting = self.replicas().filter(|replica| self.counts(replica.node));
         let first = counting.min_by_key(|replica| replica.role != Role::Primary);

@@ -158,8 +158,8 @@ impl Node {
         }
     }
 
-    /// The same for a node outside the ring. Its ring may be outdated, so if a quorum seems
-    /// impossible, any member that it can reach decides.
+    /// The node to which a node outside the ring forwards a request: the next healthy replica. Its
+    /// ring may be outdated, so if a quorum seems impossible, any member that it can reach decides.
     fn next_member(&self, request: &Request, tried: &[NodeId]) -> Result<NodeId, Refusal> {
         let (Request::Put(Put { strictness, .. }) | Request::Get(Get { strictness, .. })) = request;
         let may_coordinate = |node: &NodeId| {

@@ -55,7 +55,8 @@ struct Sending {
     copied: Map<(NodeId, Key), Hash>,
     /// What was sent and is not acknowledged, with the number of the task.
     open: Map<(NodeId, Key), (u32, Hash)>,
-    /// The same from before the last timeout: the round trip may be longer than `transfer_retry`.
+    /// What was unacknowledged at the last timeout, with the number of the task. The round trip may
+    /// be longer than `transfer_retry`.
     late: Map<(NodeId, Key), (u32, Hash)>,
     /// The number of the pass over the disk. Answers to earlier passes are ignored.
     pass: u32,

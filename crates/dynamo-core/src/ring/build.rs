@@ -16,7 +16,8 @@ impl Ring {
         Ring::with_layout(members, strategy, Layout::default())
     }
 
-    /// The same with chosen positions.
+    /// The first ring of these members. Like [`Ring::new`], but with the positions that a layout
+    /// chooses.
     pub fn with_layout(
         members: &[Member],
         strategy: Strategy,

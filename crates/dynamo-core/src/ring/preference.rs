@@ -82,13 +82,13 @@ impl PreferenceList {
         PreferenceList { nodes, primaries, unhinted: Vec::new(), counted: None }
     }
 
-    /// The same list, in which only these primaries get fallbacks.
+    /// Restricts fallbacks to the primaries for which `may_hint` holds.
     pub(crate) fn hinting(mut self, may_hint: impl Fn(NodeId) -> bool) -> Self {
         self.unhinted = self.primaries().iter().copied().filter(|it| !may_hint(*it)).collect();
         self
     }
 
-    /// The same list, in which only the answers of these primaries count.
+    /// Restricts the responses that count to those of the primaries for which `counts` holds.
     pub(crate) fn counting(mut self, counts: impl Fn(NodeId) -> bool) -> Self {
         self.counted = Some(self.primaries().iter().copied().filter(|it| counts(*it)).collect());
         self

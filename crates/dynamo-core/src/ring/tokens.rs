@@ -115,8 +115,8 @@ impl Ring {
         self.tokens = tokens;
     }
 
-    /// As many as T and its weight say. A node that lists fewer positions than others has that many
-    /// fewer.
+    /// The number of a member's tokens: T times its weight. A node that lists fewer positions than
+    /// others has that many fewer.
     fn token_count(&self, member: &Member, each: u16) -> u32 {
         let fewer = self.layout.fewer_tokens(self.token_name(member.node));
         (u32::from(each) * u32::from(member.weight)).saturating_sub(fewer.into()).max(1)

@@ -155,7 +155,7 @@ pub enum Outcome {
     Keys {
         /// Each key with the fingerprint of its versions.
         found: Vec<(Key, Hash)>,
-        /// Those of them that are deleted, with their tombstones.
+        /// The keys in `found` that are deleted, with their tombstones.
         tombstones: Vec<(Key, Hash)>,
         /// Whether there are more after the last.
         more: bool,

@@ -59,7 +59,7 @@ fn none() -> CausalContext {
     CausalContext::default()
 }
 
-/// The same tests for every engine.
+/// Runs each of the named functions as a test of every engine.
 macro_rules! for_every_engine {
     ($($name:ident)+) => {
         mod memory { $(#[test] fn $name() { super::$name(super::EngineKind::Memory) })+ }

@@ -22,7 +22,7 @@ impl Fragment {
         Fragment { text, begins_with_name: true }
     }
 
-    /// The same with more text at its end.
+    /// Appends text to the fragment.
     pub fn and(mut self, rest: &str) -> Self {
         self.text += rest;
         self

@@ -27,7 +27,7 @@ pub(super) struct Change {
     pub kind: Kind,
     /// The value or the item.
     pub text: String,
-    /// A bit for each of those versions.
+    /// A bit for each other version of which the change is false.
     pub rivals: u32,
     /// What they have instead.
     pub before: Vec<String>,

@@ -18,7 +18,7 @@ const MOST_EARLIER: usize = 11;
 const MOST_PARENTS: usize = 6;
 /// No chip has room for more fields.
 const MOST: usize = 16;
-/// Nor for a document of more bytes.
+/// No chip has room for a document of more bytes.
 const LONGEST: usize = 200;
 
 /// The fields that tell a document from the other versions of its key.
@@ -26,7 +26,7 @@ const LONGEST: usize = 200;
 pub struct Fields {
     /// The most telling first.
     fields: Vec<Field>,
-    /// How many of them a label needs.
+    /// How many of the fields a label needs.
     needed: usize,
     /// The paths at which any of the versions differ.
     paths: Vec<String>,
@@ -66,8 +66,8 @@ impl Field {
 }
 
 impl Fields {
-    /// Those of a put, if it wrote a JSON object. One that replaced nothing is compared with the
-    /// version before it, and the first shows the fields that the next ones change.
+    /// The fields of a put, if it wrote a JSON object. A put that replaced nothing is compared with
+    /// the version before it, and the first shows the fields that the next ones change.
     pub fn of(view: &View, put: RequestId) -> Option<Fields> {
         let document = |put: &RequestId| match &view.requests.get(put)?.started.access {
             Access::Put { value: Some(value), replaces, .. } => {

@@ -29,9 +29,9 @@ pub(super) struct Reading {
     pub cues: BTreeMap<EventId, Vec<EventId>>,
     /// The effects of each step, by its index.
     pub in_steps: BTreeMap<usize, Vec<Effect>>,
-    /// Those that need rows of their own.
+    /// The effects that need rows of their own.
     pub between_steps: Vec<Effect>,
-    /// Those of workloads, which are only counted.
+    /// The effects of workloads, which are only counted.
     pub background: Vec<Effect>,
 }
 

@@ -59,12 +59,12 @@ pub fn setback(ended: &Ended) -> Option<&'static str> {
     }
 }
 
-/// Whether that setback is a timeout.
+/// Whether a request has not succeeded because of a timeout.
 pub fn is_timeout(ended: &Ended) -> bool {
     matches!(ended, Ended::Unknown(_) | Ended::Failed(Refusal::NoAnswer)) && !is_unconfirmed(ended)
 }
 
-/// The same as the predicate of a sentence about the request.
+/// How a request has not succeeded, as the predicate of a sentence about it: `timed out`.
 pub fn setback_predicate(ended: &Ended) -> Option<&'static str> {
     if is_unconfirmed(ended) { Some("was not confirmed") } else { setback(ended) }
 }

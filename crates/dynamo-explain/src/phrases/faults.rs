@@ -70,7 +70,8 @@ pub(crate) fn machine_fault(node: NodeId, fault: MachineFault, names: Names<'_>)
     })
 }
 
-/// The same as it goes on in a sentence.
+/// The damage that a node finds when it replays its log, as the predicate of a sentence. `None` if
+/// the log is intact.
 pub fn recovery_found(found: &Recovery) -> Option<String> {
     let torn = (found.torn_bytes > 0)
         .then(|| format!("discards a torn write ({} bytes)", found.torn_bytes));

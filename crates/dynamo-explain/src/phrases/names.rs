@@ -79,7 +79,7 @@ impl<'a> Names<'a> {
         listed(&names)
     }
 
-    /// The same for nodes alone.
+    /// A list of nodes for a sentence: `A, B and C`.
     pub fn nodes(self, nodes: &[NodeId]) -> String {
         listed(&nodes.iter().map(|node| self.node(*node)).collect::<Vec<_>>())
     }

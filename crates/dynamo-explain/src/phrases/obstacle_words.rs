@@ -10,7 +10,7 @@ pub(crate) struct ObstacleWords {
     pub label: &'static str,
     /// How it stopped a request that the node had. Without this, a caption gives the state.
     pub halt: Option<&'static str>,
-    /// The same as a sentence of "Why?".
+    /// How the fault stopped a request that the node had, for a sentence of "Why?".
     pub halt_in_full: &'static str,
     /// Before the keys that it does not store. Without this, their sender cannot reach it.
     pub refusal: Option<&'static str>,

@@ -27,7 +27,7 @@ pub fn headline(search: &Search, view: &View, events: usize) -> String {
     result(search, view, events, false)
 }
 
-/// The same in fewer words.
+/// The result of a search after this many records. Like [`headline`], but in fewer words.
 pub fn brief_headline(search: &Search, view: &View, events: usize) -> String {
     result(search, view, events, true)
 }

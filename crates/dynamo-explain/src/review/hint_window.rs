@@ -9,7 +9,7 @@ use crate::claims::Words;
 /// How many failed requests are examined.
 const MOST_EXAMINED: usize = 100;
 
-/// Names one such put and its causes.
+/// Names one put that failed because of `max-hint-window`, and its causes.
 pub(crate) fn warning(run: &Run) -> Option<String> {
     run.script().setup.config.max_hint_window?;
     let view = &run.view_at(Moment::end_of(run.script().horizon().min(run.known_until())));

@@ -324,7 +324,7 @@ pub(crate) fn wiped_together(step: &RunStep) -> Option<Vec<NodeId>> {
     Some(wiped)
 }
 
-/// The result of such a step.
+/// The result of a step that wipes several nodes together.
 pub(crate) fn all_wiped(nodes: &str) -> String {
     format!("{nodes} are down, and their disks are wiped.")
 }

@@ -37,7 +37,7 @@ pub fn is_takeover(trace: &Trace, id: EventId) -> bool {
         && matches!(cause(), Some(TraceEvent::TimerFired { timer: Timer::Handover(_), .. }))
 }
 
-/// The caption of such a record.
+/// The caption of a record in which a node begins to coordinate because its forward timed out.
 pub(super) fn takeover(it: &Narrator<'_>, by: &str) -> Option<String> {
     (it.view.is_some() && is_takeover(it.trace, it.id))
         .then(|| format!("The forward timed out, so {by} coordinates."))

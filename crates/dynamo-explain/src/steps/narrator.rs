@@ -79,7 +79,8 @@ impl<'a> Narrator<'a> {
         }
     }
 
-    /// The same for a replica, unless it is gone: an acknowledgement can outlive its data.
+    /// The versions of a node's replica by name, or the key if there is no view. `None` if the
+    /// replica is gone: an acknowledgement can outlive its data.
     pub(super) fn replica(&self, node: Endpoint, key: &Key) -> Option<String> {
         let stored = self.node(node).and_then(|it| it.replica(key));
         (self.view.is_none() || stored.is_some()).then(|| self.data(key, stored))
@@ -111,7 +112,7 @@ pub(super) fn nodes(names: Names<'_>, nodes: &[NodeId]) -> String {
     few(&nodes.iter().map(|it| names.node(*it)).collect::<Vec<_>>())
 }
 
-/// The same, given their names.
+/// Lists the names of nodes for a sentence, or counts them if they are too many.
 pub(super) fn few(names: &[String]) -> String {
     if names.len() > MOST_NAMED { english::counted(names.len(), "node") } else { listed(names) }
 }
@@ -121,7 +122,7 @@ pub fn versions(view: &View, key: &Key, puts: &mut dyn Iterator<Item = RequestId
     Naming::new(view, Style::Letters).name(key, &puts.collect::<Vec<_>>())
 }
 
-/// The same for one put.
+/// The version of a key that one put wrote, for a sentence: `B`, `version 2`.
 pub(super) fn version(view: &View, key: &Key, put: RequestId) -> String {
     versions(view, key, &mut [put].into_iter())
 }

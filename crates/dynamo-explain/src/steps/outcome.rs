@@ -48,7 +48,7 @@ pub struct Report<'a> {
 }
 
 impl<'a> Report<'a> {
-    /// That of a request in the view of a naming, unless it is still in flight.
+    /// The report on a request in the naming's view, or `None` if the request has not ended.
     pub fn of(
         trace: &'a Trace,
         audit: &'a Audit,

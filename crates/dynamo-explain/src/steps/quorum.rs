@@ -84,7 +84,8 @@ pub(super) fn need(narrator: &Narrator<'_>, request: RequestId, by: &str) -> Opt
     })
 }
 
-/// The same for the first get of a run whose coordinator is no replica.
+/// Says that any node can coordinate a get, and what the coordinator waits for. It is for the first
+/// get of a run whose coordinator is no replica.
 pub(super) fn outsider(narrator: &Narrator<'_>, get: RequestId, by: &str) -> Option<String> {
     narrator.step.filter(|step| step.subject.only_reads())?;
     Some(format!("Any node can coordinate a get. {}", need(narrator, get, by)?))

@@ -27,7 +27,8 @@ pub fn zero_timestamp(view: &View, put: RequestId) -> Option<String> {
     Some(zero_timestamp_line(view, put)? + ".")
 }
 
-/// The same as a line of "Why?", which has no full stop.
+/// Explains a put's timestamp of zero. Like `zero_timestamp`, but as a line of "Why?", which has no
+/// full stop.
 pub(crate) fn zero_timestamp_line(view: &View, put: RequestId) -> Option<String> {
     let node = view.name(stopped_clock(view, put)?);
     let version = Naming::new(view, Style::Letters).of_put(put);

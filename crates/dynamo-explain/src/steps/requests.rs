@@ -14,7 +14,7 @@ use super::timeline::{At, RunStep, Timeline};
 
 /// More requests in flight than this are a batch.
 const MOST_CONCURRENT: usize = 2;
-/// So are requests for different keys that follow each other this closely.
+/// Requests for different keys that follow each other this closely are a batch.
 const BATCH: Duration = Duration::millis(10);
 /// How many requests are followed after their responses.
 const MOST_KEPT: usize = 8;

@@ -92,9 +92,9 @@ pub enum StepSubject {
     },
     /// Something is done to a message with this purpose.
     Message(Tampering, &'static str),
-    /// The same for a message that has not been sent.
+    /// A fault is set for a message that has not been sent.
     FutureMessage,
-    /// The same for one that is no longer sent at that time.
+    /// A fault was meant for a message that is no longer sent at that time.
     NoEffect,
 
     Restart,

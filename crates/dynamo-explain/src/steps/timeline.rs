@@ -35,7 +35,7 @@ pub struct RunStep {
     pub nodes: Vec<NodeId>,
     /// Its requests.
     pub requests: Vec<RequestId>,
-    /// How many of them did not succeed.
+    /// How many of its requests did not succeed.
     pub failures: usize,
     /// The records of its commands.
     pub commands: Vec<EventId>,

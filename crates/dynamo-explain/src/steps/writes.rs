@@ -20,7 +20,7 @@ pub(crate) struct WriteWords<'a> {
 }
 
 impl<'a> WriteWords<'a> {
-    /// Those of a single write.
+    /// The words for a single write.
     pub(crate) fn one(by: &'a str, node: &'a str, what: &'a str) -> Self {
         WriteWords { by, node, what, count: 1 }
     }
@@ -139,7 +139,7 @@ impl Narrator<'_> {
         self.announced_write(subject, to).map(|write| write.fate)
     }
 
-    /// That write, once it has ended.
+    /// The write that the narrator's record announces, once it has ended.
     pub(super) fn announced_write(
         &self,
         subject: &Subject,

@@ -14,10 +14,10 @@ use crate::steps::counted_fallbacks;
 use crate::steps::explanation::opening;
 use crate::steps::naming::{Naming, Style};
 
-/// That sentence.
+/// The sentence that says how a request ended.
 pub(super) struct Outcome {
     pub text: String,
-    /// The same as a part of another sentence.
+    /// The outcome as a clause of another sentence.
     pub clause: String,
     /// Whether it only says that the request had its quorum.
     pub is_ordinary: bool,

@@ -49,7 +49,7 @@ pub struct Pick {
     pub configuration: Configuration,
     /// Why it is shown.
     pub role: Role,
-    /// The same in the terms of the chosen system.
+    /// The configuration in the terms of the chosen system.
     pub terms: String,
     /// Its latency at the target percentile, under the chosen failure. Empty until it is simulated.
     pub latency: String,

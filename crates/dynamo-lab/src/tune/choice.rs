@@ -13,7 +13,8 @@ use super::{Configuration, Requirement, Requirements, Scenario, Trial, Tuning};
 pub enum Role {
     /// The first one that meets every requirement.
     Recommended,
-    /// The next such one, if the first is within sampling error of the target.
+    /// The second one that meets every requirement, if the first is within sampling error of the
+    /// target.
     Tied,
     /// Fewer things can go wrong.
     Safer,
@@ -25,7 +26,7 @@ pub enum Role {
     Faster,
     /// The requirements conflict, and this side keeps data fresh and durable.
     KeepsData,
-    /// The other side, which keeps serving requests in time.
+    /// The requirements conflict, and this side keeps serving requests in time.
     KeepsServing,
     /// Some requirement is out of reach for every configuration.
     Closest,

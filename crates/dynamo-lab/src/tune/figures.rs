@@ -85,7 +85,8 @@ impl Figures {
         self.harms[column - FAILED] > 0
     }
 
-    /// That of reads or of writes, whichever is worse. A measured one replaces the simulated one.
+    /// The punctuality of reads or of writes, whichever is worse. A measured one replaces the
+    /// simulated one.
     pub(super) fn punctuality(
         &self,
         percentile: u64,

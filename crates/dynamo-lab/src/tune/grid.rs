@@ -30,7 +30,7 @@ pub enum Tone {
 pub struct CellOutcome {
     /// The worst thing that happened.
     pub tone: Tone,
-    /// The same in a few words.
+    /// The outcome in a few words.
     pub text: String,
     /// What else happened, or may happen.
     pub detail: String,

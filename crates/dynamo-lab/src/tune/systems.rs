@@ -52,7 +52,8 @@ impl Configuration {
         n_val > 1 && inputs.nodes / clusters < n_val + 2
     }
 
-    /// The same as Riak's bucket properties, or as Cassandra's replication factor and levels.
+    /// The configuration as Riak's bucket properties, or as Cassandra's replication factor and
+    /// consistency levels.
     pub(super) fn terms(self, inputs: &Inputs) -> String {
         let Configuration { n, r, w, mode } = self;
         let (counted, is_local) = (self.counted(inputs), mode == Strictness::Local);

@@ -59,7 +59,8 @@ pub enum Solution {
     Moves {
         /// Whether the marked node takes keys from others, or else gives them its own.
         is_join: bool,
-        /// That other node for each key of the figure, if the key moves.
+        /// For each key of the figure that moves, the node that the marked one takes it from or
+        /// gives it to.
         others: Vec<Option<NodeId>>,
     },
 }

@@ -50,7 +50,8 @@ impl Warnings {
         }
     }
 
-    /// The same for the lines of a block that begin with a keyword.
+    /// Notes each line of a block that begins with a keyword which counts only once, and reports
+    /// the lines that are replaced.
     pub(crate) fn check_repeated(
         &mut self,
         last: &mut Option<usize>,

@@ -17,7 +17,7 @@ const ANY: NodeId = NodeId(0);
 /// A command without the parts that are up to the student.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum CommandKey {
-    /// Those parts have a fixed value.
+    /// A command in which the parts that are up to the student have a fixed value.
     Fixed(Command),
     /// Any command of this kind.
     Kind(Discriminant<Command>),

@@ -32,7 +32,7 @@ pub(crate) fn phrase(command: &Command, setup: &Setup) -> Fragment {
     phrase_with(command, setup, |node, setup| Fragment::named(name(node, setup)))
 }
 
-/// The same for any node.
+/// A phrase for a command that names no particular node, such as "a link is blocked".
 pub(crate) fn general(command: &Command, setup: &Setup) -> Fragment {
     let is_link = sides(command).is_some_and(|it| it.concat().len() == 2);
     Fragment::plain(match command {

@@ -48,7 +48,7 @@ fn lagging(view: &View, key: &Key) -> Option<NodeId> {
     })
 }
 
-/// The keys that have such a replica.
+/// The keys that have a replica which lacks one of their latest versions.
 pub(crate) fn outdated(view: &View, only: Option<&str>) -> Vec<Key> {
     let keys = view.minted.keys().filter(|key| only.is_none_or(|it| it == key.as_str()));
     keys.filter(|key| lagging(view, key).is_some()).cloned().collect()

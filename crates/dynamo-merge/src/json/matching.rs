@@ -7,7 +7,7 @@ use super::{JsonEntry, canonical, fields, is_number};
 
 /// Fields that usually identify a record, in order of preference.
 const IDENTIFIERS: [&str; 6] = ["id", "_id", "sku", "key", "item", "name"];
-/// The endings of other such fields.
+/// The endings of the names of other fields that usually identify a record.
 const ENDINGS: [&str; 4] = ["Id", "ID", "_id", "-id"];
 
 /// What makes items of two arrays the same item.

@@ -51,7 +51,7 @@ impl Area {
         Area::new(Point::new(left + size.0 / 2.0, top + size.1 / 2.0), size)
     }
 
-    /// The same area, grown to at least a size.
+    /// This area, grown around its centre to at least a size.
     pub(crate) fn at_least(&self, (width, height): (f64, f64)) -> Area {
         Area::new(self.at, (self.width.max(width), self.height.max(height)))
     }
@@ -85,7 +85,7 @@ impl Area {
             - corners
     }
 
-    /// The same for a point.
+    /// The distance to a point, given round corners; negative if the point is inside.
     pub(crate) fn clearance(&self, at: Point) -> f64 {
         self.gap(&Area::new(at, (0.0, 0.0)))
     }

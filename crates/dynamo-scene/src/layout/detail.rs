@@ -15,7 +15,7 @@ pub(crate) enum Detail {
     Letters,
     /// The names of the versions.
     Mini,
-    /// The same for twelve nodes on a phone.
+    /// The names of the versions, in a tile small enough for twelve nodes on a phone.
     Tiny,
     Name,
     /// The name in a circle, from `n10` on without its `n`.
@@ -40,7 +40,7 @@ impl Detail {
         }
     }
 
-    /// The same for a tile with a footer, which always has room for one row above that.
+    /// The width and height of a tile with a footer, which always has room for one row above that.
     pub(crate) fn with_footer(self) -> (f64, f64) {
         let (width, height) = self.size();
         let least = self.frame() + self.row() + self.spacing() + self.footer();

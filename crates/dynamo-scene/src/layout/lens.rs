@@ -25,7 +25,7 @@ use super::{Seats, Size, angle_of, around, clockwise};
 const LEVELS: [Detail; 9] = [Large, Small, Compact, Narrow, Letters, Mini, Tiny, Name, Number];
 /// The length of arc that a name needs, with room for an arrow beside it.
 const NAME_PITCH: f64 = 43.0;
-/// The same for a name of two characters, which fits into a circle.
+/// The length of arc that a name of two characters needs, which fits into a circle.
 const NUMBER_PITCH: f64 = 38.0;
 /// The length of arc that a dot takes inside the ring, and its greatest diameter.
 const DOT: f64 = 9.0;

@@ -25,7 +25,8 @@ use crate::shape::Point;
 const GAP: f64 = 6.0;
 /// How far a node on the ring may be from its token, which it then still covers.
 const SHIFT: f64 = 12.0;
-/// The same for a narrow tile. Any key between it and its token is drawn on the token's side.
+/// How far a narrow tile on the ring may be from its token. Any key between the two is drawn on the
+/// token's side.
 const NARROW_SHIFT: f64 = 18.0;
 /// The distance along the ring that two narrow tiles need.
 const NARROW_PITCH: f64 = 102.0;

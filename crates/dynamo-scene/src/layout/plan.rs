@@ -103,7 +103,7 @@ pub(crate) struct Region {
     pub side: usize,
     /// The angle of the line between it and the region before it.
     pub angle: f64,
-    /// That line, from the inside to the edge of the picture.
+    /// The line between it and the region before it, from the inside to the edge of the picture.
     pub boundary: [Point; 4],
     pub outline: Vec<Point>,
 }

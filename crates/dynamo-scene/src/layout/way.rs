@@ -43,7 +43,8 @@ pub(crate) struct Way {
     /// Two quadratic Bézier curves that share the middle point, from inside one tile to inside the
     /// other.
     points: [Point; 5],
-    /// The parameter of that middle point. At 1, there is only the first curve.
+    /// The parameter of the point at which the two curves meet. At 1, there is only the first
+    /// curve.
     joint: f64,
     ends: [Area; 2],
     /// The parameters at which it leaves the sender and reaches the receiver.
@@ -166,7 +167,7 @@ impl Way {
         self.line(1.0)
     }
 
-    /// The same, up to a part of it.
+    /// The way as path commands, up to the fraction `end` of it.
     pub(crate) fn line(&self, end: f64) -> String {
         let (start, end) = (self.span.0, self.parameter(end));
         let piece =

@@ -15,7 +15,7 @@ use dynamo_sim::{Command, Time, TraceEvent, View};
 /// Which messages are drawn.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Scope {
-    /// Those of the focused key, including its repairs.
+    /// The messages of the focused key, including its repairs.
     Key,
     /// All but the periodic ones.
     Keys,

@@ -251,7 +251,7 @@ pub(super) fn size_of(scene: &Scene<'_>, carried: &[Chip], has_value: bool) -> (
     }
 }
 
-/// Those chips in an area of that size.
+/// The chips of a message, in an area of the size that `size_of` returns.
 pub(super) fn chips(
     scene: &Scene<'_>,
     id: &str,

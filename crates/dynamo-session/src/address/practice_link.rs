@@ -23,7 +23,8 @@ pub fn assignment(practice: &Practice) -> String {
     format!("practice={}&salt={}", practice.set, assignment_salt(practice))
 }
 
-/// The salt of that fragment, which students hand in as the number of the assignment.
+/// The salt of an assignment's URL fragment, which students hand in as the number of the
+/// assignment.
 pub fn assignment_salt(practice: &Practice) -> u32 {
     seed_of("", practice.seed) % 10_000
 }

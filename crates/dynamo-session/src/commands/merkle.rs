@@ -49,7 +49,7 @@ pub struct Pair {
     pub key: Key,
     /// The replica that lacks a version, or is going to.
     pub behind: NodeId,
-    /// The other one.
+    /// The replica that has the version, or is going to.
     pub ahead: NodeId,
 }
 

@@ -43,7 +43,7 @@ pub type Position = (usize, usize);
 pub enum Click {
     /// Plays the slide's run, or the next step of its solution.
     Reveal,
-    /// Skips to the end of that.
+    /// Skips to the end of the run or the solution step that is playing.
     Finish,
     /// Returns to the end of an earlier step of the solution.
     Rewind(Moment),

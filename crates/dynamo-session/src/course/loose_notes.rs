@@ -31,7 +31,7 @@ fn has_text(note: &Note) -> bool {
 }
 
 impl LooseNote {
-    /// Those of a run.
+    /// The notes of a run whose step no longer happens.
     pub fn all(run: &SharedRun) -> Vec<LooseNote> {
         let mut all = Vec::<LooseNote>::new();
         for (line, source) in run.get().script().lines.iter().enumerate() {

@@ -53,8 +53,8 @@ pub fn of_markdown(text: &str) -> Option<String> {
     }))
 }
 
-/// The same for a list of steps that differs from its recording. Its file has no end times, so only
-/// the first changed step is known.
+/// What the author of a list of steps is told, if it differs from its recording. Its file has no
+/// end times, so only the first changed step is known.
 pub(crate) fn of_steps(run: &SharedRun) -> Option<String> {
     let first = run.index().steps.over(divergence(&run.get())?) + 1;
     Some(notice(&format!("From step {first} on, the run no longer matches the saved one")))

@@ -41,7 +41,7 @@ impl Outcome {
 }
 
 impl Predicted {
-    /// Those of a run.
+    /// The steps of a run that have a prediction, each with its result.
     pub fn all(run: &SharedRun) -> Vec<Predicted> {
         let mut all = Vec::<Predicted>::new();
         let asks = |comment: &String| comment.contains("part=predict");

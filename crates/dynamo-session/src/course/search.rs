@@ -42,7 +42,7 @@ pub struct Found {
     pub hits: Vec<Hit>,
     /// The typed words that the site does not have.
     pub missing: Vec<String>,
-    /// Those that were taken for a typo.
+    /// The typed words that were taken for a typo.
     pub corrections: Vec<Correction>,
 }
 

@@ -24,7 +24,7 @@ impl Standing {
         Standing { percent, open: tasks.len() - asked }
     }
 
-    /// The same for stored results, without simulating the lesson.
+    /// The standing after results that are stored as JSON, without simulating the lesson.
     pub fn of_stored(tasks: &[GradedTask], json: &str) -> Self {
         Standing::of(tasks, &serde_json::from_str(json).unwrap_or_default())
     }

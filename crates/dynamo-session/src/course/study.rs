@@ -108,7 +108,7 @@ impl Study {
         self.lesson.steps.get(step).is_some_and(|step| matches!(step.act, Act::Until(_)))
     }
 
-    /// Whether it does so without asking for a prediction first.
+    /// Whether a step plays a part of the run without asking for a prediction first.
     pub(super) fn is_watched(&self, step: usize) -> bool {
         self.plays(step) && self.lesson.steps[step].prediction.is_empty()
     }
@@ -189,7 +189,7 @@ impl Study {
         Study { id, tasks, practice: Some(Rc::new(practice)), ..Study::new(None, lesson) }
     }
 
-    /// The same practice set with the problems of a seed. A lesson stays as it is.
+    /// This practice set with the problems of a seed. A lesson stays as it is.
     pub(crate) fn with_seed(&self, seed: u32) -> Study {
         match self.practice.as_deref() {
             Some(open) if open.seed != seed => {
@@ -278,7 +278,7 @@ impl Study {
 #[derive(Default)]
 struct Captioned {
     steps: Vec<usize>,
-    /// Those of them in which even the heading is not the author's.
+    /// The captioned steps in which even the heading is not the author's.
     generated: Vec<usize>,
 }
 

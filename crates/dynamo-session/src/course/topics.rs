@@ -39,7 +39,7 @@ pub struct Topic {
     pub sections: &'static [Section],
     /// Its lessons.
     pub lessons: Vec<SyllabusEntry>,
-    /// The number of the first of them in the course, from 1.
+    /// The number of its first lesson in the course, from 1.
     pub first_number: usize,
     /// Its examples, except those that repeat a lesson or another example.
     pub examples: Vec<Example>,

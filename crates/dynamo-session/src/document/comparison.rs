@@ -25,7 +25,7 @@ pub enum Side {
 pub struct Comparison {
     /// Its branch.
     pub place: Place,
-    /// The run of that branch.
+    /// The run of the branch at `place`.
     pub run: SharedRun,
     /// Whether it is drawn before the shown run.
     pub is_first: bool,

@@ -48,7 +48,7 @@ impl Document {
         Link { script: self.linked_script(run), bookmark: Some(bookmark), recorded: recording(run) }
     }
 
-    /// The script of that link.
+    /// The script of a link to one of its runs.
     pub(crate) fn linked_script(&self, run: &SharedRun) -> Script {
         let mut script = run.get().script().clone();
         if let Some(title) = self.title().filter(|_| !self.is_as_described()) {

@@ -54,7 +54,7 @@ fn label(script: &Script, value: &str) -> Option<(char, u32)> {
 }
 
 impl Labelling {
-    /// That of a run which is being opened.
+    /// The labelling of a run that is being opened.
     pub(crate) fn of(tree: &BranchTree, place: Place, activity: &Activity) -> Self {
         if matches!(
             activity,
@@ -99,7 +99,7 @@ impl Labelling {
 }
 
 impl Series {
-    /// That of a key with these puts, if their values are distinct labels.
+    /// The series of a key with these puts, if their values are distinct labels.
     fn of(script: &Script, puts: &[Put<'_>]) -> Option<Series> {
         let mut labels = Vec::new();
         for value in puts.iter().filter_map(|put| put.value) {

@@ -16,7 +16,8 @@ use crate::trace::stops;
 
 /// After a delay, the commands of this many instants are simulated.
 const SIMULATED_INSTANTS: usize = 8;
-/// Asking about the last of those simulates again, because their results depend on later commands.
+/// Asking about this many of the last simulated instants simulates again, because their results
+/// depend on later commands.
 const UNRELIABLE_INSTANTS: usize = 4;
 
 const PHASE: &str = "Postponing the later steps";

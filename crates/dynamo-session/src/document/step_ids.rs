@@ -158,7 +158,8 @@ impl Document {
         self.inherit_ids_in(all, old);
     }
 
-    /// The same after commands were added, which changes only the shown run and new branches.
+    /// Gives steps the IDs that they had before commands were added, which changes only the shown
+    /// run and new branches.
     pub(super) fn follow_added_steps(&mut self, old: &Document) {
         let new_branches = old.tree.branches().len()..self.tree.branches().len();
         let mut changed: Vec<Place> = new_branches.map(Place::Branch).collect();

@@ -17,7 +17,7 @@ use super::{Document, Shelved};
 pub struct StepEdit {
     /// The value of a single put, or else commands as lines of a script.
     pub text: String,
-    /// Whether it is such a value.
+    /// Whether the text is the value of a single put.
     pub is_value: bool,
 }
 

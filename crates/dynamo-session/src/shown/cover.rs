@@ -72,7 +72,8 @@ pub fn of_session(session: &Session) -> Session {
     at_once(async |slicer| of_session_in_slices(session, slicer).await)
 }
 
-/// The same, with pauses.
+/// The open run at the time that it is about. Like [`of_session`], but pauses between slices of
+/// work.
 pub async fn of_session_in_slices(session: &Session, slicer: &Slicer) -> Session {
     let run = session.pictured_run();
     let differs =

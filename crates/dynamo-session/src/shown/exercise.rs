@@ -92,7 +92,7 @@ struct Row<'a> {
     entries: &'a Entries,
     solution: &'a [Line],
     controls: Vec<(String, Control)>,
-    /// How many of them make a partition.
+    /// How many of the controls make a partition.
     partitions: usize,
 }
 

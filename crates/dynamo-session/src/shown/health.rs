@@ -21,7 +21,7 @@ use crate::words;
 const SPANS: [u64; 8] = [30, 60, 120, 300, 600, 1_200, 1_800, 3_600];
 /// During playback, the report advances in steps of this many microseconds.
 const STEP: u64 = 1_000_000;
-/// The same in slow motion.
+/// In slow motion, the report advances in steps of this many microseconds.
 const SLOW_STEP: u64 = 100_000;
 
 /// What a chart with added traffic is about.
@@ -103,7 +103,7 @@ fn runs(session: &Session) -> (Vec<SharedRun>, usize) {
     (runs, shown)
 }
 
-/// The name of one of those runs, given the index of the shown one.
+/// The name of one of the drawn runs, given the index of the shown one.
 fn run_name(session: &Session, index: usize, shown: usize) -> String {
     let document = &session.document;
     match (document.variant_names(), &document.comparison) {

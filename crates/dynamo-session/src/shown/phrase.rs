@@ -113,7 +113,8 @@ impl Phrase {
         self.request_with_owner(shown, request, &format!("{}'s ", request.client))
     }
 
-    /// The same after the name of its client, which is not repeated: `put B`, or `get`.
+    /// Appends the name of a request after the name of its client, which is not repeated: `put B`,
+    /// or `get`.
     pub(crate) fn own_request(self, shown: &Shown, request: RequestId) -> Self {
         self.request_with_owner(shown, request, "")
     }

@@ -50,7 +50,7 @@ pub struct Side {
 }
 
 impl Comparison {
-    /// That of the open replay, once it is simulated.
+    /// The comparison of the open replay, once it is simulated.
     pub fn of(session: &Session) -> Option<Comparison> {
         let open = session.overlays.replay()?;
         let (replayed, verdict) = open.result.as_ref()?;
@@ -126,7 +126,7 @@ fn answer(
     ("Same result".into(), sentence)
 }
 
-/// The same for the turn at which a replay opens that is about no request.
+/// The heading and the sentence for the opening turn of a replay that is about no request.
 fn opening(
     replayed: &Replayed,
     verdict: &ReplayVerdict,

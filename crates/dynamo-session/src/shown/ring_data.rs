@@ -88,7 +88,7 @@ pub struct Magnifier {
 }
 
 impl Magnifier {
-    /// That of a session, unless a built-in text may refer to positions on the ring.
+    /// The magnifier of a session, unless a built-in text may refer to positions on the ring.
     pub fn of(session: &Session, room: Option<(f64, f64)>) -> Option<Magnifier> {
         let lesson = session.document.study().filter(|_| session.document.is_lesson());
         let has_positions = lesson
@@ -133,7 +133,7 @@ impl RingData {
         ring.with_explanation(session)
     }
 
-    /// The same ring as the open explanation shows it, if there is one.
+    /// This ring as the open explanation shows it, if there is one.
     pub fn with_explanation(mut self, session: &Session) -> Self {
         let Some(why) = session.explanation() else { return self };
         let selection = &session.selection;
@@ -290,7 +290,7 @@ impl RingData {
         self.next_layers(frame, trail, &mut Geometry::default(), wanted)
     }
 
-    /// The same for a frame of an animation, given the geometry of the frame before.
+    /// The wanted layers for a frame of an animation, given the geometry of the frame before.
     pub fn next_layers<const N: usize>(
         &self,
         frame: Frame,

@@ -20,7 +20,7 @@ use crate::shown::Shown;
 pub enum Scope {
     /// In the focused key, as in lessons and figures.
     Key,
-    /// The same, but the last repair stays although the replicas differ again.
+    /// In the focused key, but the last repair stays although the replicas differ again.
     BeforeRepair,
     /// In all keys, as in free play.
     Cluster,

@@ -15,7 +15,7 @@ pub(super) fn all(run: &SharedRun, view: &View) -> Vec<ClusterProblem> {
     listed(run, view, &|_, _| true)
 }
 
-/// Those that the status names. A node that is down is only that, until it restarts.
+/// The faults that the status names. A node that is down is only that, until it restarts.
 pub(super) fn visible(run: &SharedRun, view: &View) -> Vec<ClusterProblem> {
     let is_down = |node| is_affected(view, node, FaultKind::Crash);
     listed(run, view, &|kind, end| {

@@ -147,7 +147,7 @@ impl Homework {
         if let State::Working(work) = &self.state { Some(work) } else { None }
     }
 
-    /// The same, unless a host stores it.
+    /// The work in progress, unless a host stores it.
     fn work_on_device(&self) -> Option<&Work> {
         if self.host == Host::Silent { self.work() } else { None }
     }
@@ -220,7 +220,7 @@ impl Homework {
         attempt.note(note, task).unwrap_or_default().into()
     }
 
-    /// Stores such a note. An empty one removes it.
+    /// Stores a note of the open attempt. An empty one removes it.
     pub fn keep_note(&mut self, note: Note, task: usize, text: &str) {
         self.change(&mut |attempt| attempt.set_note(note, task, text));
     }

@@ -44,7 +44,8 @@ pub use start::{Arrival, PAGE_NOTES};
 const FREE_PLAY: &str = "resumed";
 /// In the tab's storage: whether free play is open, and the ID of the open document.
 const OPEN: &str = "opened";
-/// In the tab's storage: which of these two documents were opened for editing.
+/// In the tab's storage: whether the document of free play and the open document were opened for
+/// editing.
 const EDITING: &str = "edited";
 
 const DELETED: &str = "Another tab has deleted this document.";
@@ -75,7 +76,7 @@ impl Work {
 struct Binding {
     handle: Handle,
     version: Version,
-    /// The content of that version, unless it was deleted.
+    /// The content of `version`, unless it was deleted.
     work: Option<Work>,
     /// Its name, if it has a text of the user's.
     name: Option<String>,
@@ -336,7 +337,8 @@ impl Workspace {
         self.delete_all(session, &[id.into()], DocumentStatus::Deleted)
     }
 
-    /// The same for all untitled runs. Those that wait for room stay, because it is made for them.
+    /// Deletes all untitled runs, and returns the state in which none is open. Those that wait for
+    /// room stay, because it is made for them.
     pub fn clear_untitled(&mut self, session: &Session) -> Session {
         let mut rows = self.library.list();
         rows.retain(|row| row.status == DocumentStatus::Stored && !row.entry.is_kept);

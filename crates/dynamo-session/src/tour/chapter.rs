@@ -159,7 +159,7 @@ impl Chapter {
         all.filter(|it| self.row().lessons.contains(&it.name.as_str())).collect()
     }
 
-    /// The first of them, under whose topic the table of contents lists it.
+    /// The name of its first lesson, under whose topic the table of contents lists it.
     pub fn first_lesson(self) -> &'static str {
         self.row().lessons[0]
     }

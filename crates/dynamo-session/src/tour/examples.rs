@@ -37,7 +37,7 @@ macro_rules! famous {
     };
 }
 
-/// The same traffic and partition under a sloppy and a strict quorum.
+/// Compares a sloppy and a strict quorum under identical traffic and the same partition.
 pub(crate) const SLOPPY_AGAINST_STRICT: Example = Example {
     name: "sloppy-against-strict",
     script: include_str!("examples/sloppy-against-strict.txt"),

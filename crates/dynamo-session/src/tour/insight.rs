@@ -150,7 +150,7 @@ impl Scene<'_> {
         english::listed(&names)
     }
 
-    /// The same for versions, each of which the page draws as its chip.
+    /// Versions as part of a sentence. The page draws each as its chip.
     fn versions(&self, puts: &[RequestId]) -> String {
         let name = |put: &RequestId| versions(self.view, self.key, &mut [*put].into_iter());
         let names: Vec<String> =

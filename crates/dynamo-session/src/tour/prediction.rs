@@ -31,7 +31,7 @@ pub enum Prediction {
 pub struct PredictionVerdict {
     /// Whether it came true.
     pub is_right: bool,
-    /// That, and the answer that did.
+    /// A sentence that says whether the prediction came true, and which answer did.
     pub text: String,
 }
 

@@ -302,7 +302,7 @@ fn put(facts: &Facts, client: ClientId, question: &'static str) -> Suggestion {
     Suggestion::new(format!("put as {client}"), question, write(facts, client, Some(value)))
 }
 
-/// The same for c1, with what the put shows.
+/// A put by c1 with the mechanism that it shows, or first the get that c1 needs.
 fn put_showing(facts: &Facts, question: &'static str, mechanism: Mechanism) -> Suggestion {
     Suggestion { mechanism: facts.is_informed(C1).then_some(mechanism), ..put(facts, C1, question) }
 }

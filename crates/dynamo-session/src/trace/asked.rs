@@ -23,7 +23,7 @@ pub fn request_named(name: &str) -> Option<RequestId> {
     Some(RequestId { client: ClientId(client.parse().ok()?), operation: operation.parse().ok()? })
 }
 
-/// The key of that request.
+/// The key of the request that a question is about.
 pub(crate) fn key(run: &SharedRun, question: &Question) -> Option<Key> {
     run.index().key_of(request(run, question)?).cloned()
 }
@@ -39,7 +39,7 @@ impl SharedRun {
         self.story_with(&self.find_diagnosis(question), focus, question)
     }
 
-    /// The same before its replays, and so without its faults.
+    /// The answer to a question before its replays have run, and so without its faults.
     pub(crate) fn story_draft(&self, focus: Option<&Key>, question: &Question) -> Story {
         self.story_with(&Diagnosis::default(), focus, question)
     }

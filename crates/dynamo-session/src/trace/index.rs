@@ -58,7 +58,7 @@ pub struct RunIndex {
     pub cluster_changes: Vec<EventId>,
     /// The records of script lines, applied or refused, in order.
     pub acts: Vec<EventId>,
-    /// For each of these, how many moments had been told before it.
+    /// For each record in `acts`, how many moments had been told before it.
     told_before_acts: Vec<usize>,
     /// For each key, its puts in the order in which disks stored them, in all of the played run.
     minted: Vec<(Key, Vec<RequestId>)>,

@@ -141,12 +141,12 @@ impl Preparation {
         self.unfinished.is_some()
     }
 
-    /// How much of that work is done, in percent.
+    /// How much of the unfinished work is done, in percent.
     pub(crate) fn percent(&self) -> u64 {
         self.unfinished.as_ref().map_or(100, |work| work.task.phase().percent)
     }
 
-    /// Does a small part of that work, and returns its result after the last one.
+    /// Does a small part of the unfinished work, and returns its result after the last one.
     fn step(&mut self) -> Option<Value> {
         let Poll::Ready(value) = self.unfinished.as_mut()?.task.step() else { return None };
         if let Some(key) = self.unfinished.take()?.key {

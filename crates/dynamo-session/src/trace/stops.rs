@@ -96,7 +96,7 @@ impl Stop {
         Stop::at(behind(last_step(run, reached)))
     }
 
-    /// The same as a stage of a compound action.
+    /// This stop at the pace of a stage of a compound action.
     pub(crate) fn hurried(self) -> Stop {
         Stop { pace: self.pace.max(COMPOUND_PACE), ..self }
     }
@@ -113,13 +113,14 @@ impl Stop {
         Stop::result(run, now, awaited)
     }
 
-    /// The same for the tour's button, which always has to move on.
+    /// The end of everything that is unfinished, but at least `SHORTEST_RESUME` ahead: the tour's
+    /// button always has to move on.
     pub fn resumed(run: &mut SharedRun, now: Moment) -> Stop {
         let stop = Stop::unfinished(run, now);
         Stop { end: stop.end.max(Moment::at(now.time + SHORTEST_RESUME)), ..stop }
     }
 
-    /// The same stop, but before the script's next command, which would replace the user's result.
+    /// This stop, moved before the script's next command, which would replace the user's result.
     pub(crate) fn before_next_command(self, run: &SharedRun, now: Moment) -> Stop {
         let (acts, run) = (&run.index().acts, run.get());
         let mut times = acts.iter().filter_map(|id| Some(run.trace().get(*id)?.moment.time));

@@ -35,7 +35,7 @@ pub fn with_setup(fields: &str) -> Session {
     Session::default().begun_by(Navigate::NewRun(Box::new(setup(fields))))
 }
 
-/// The same with evenly spaced nodes.
+/// Free play with the fields of a `setup` line, and with evenly spaced nodes.
 pub fn cluster(fields: &str) -> Session {
     Session::default().begun_by(Navigate::NewRun(Box::new(setup(fields).evenly_spaced())))
 }
@@ -62,7 +62,7 @@ pub fn command(line: &str) -> Action {
     )
 }
 
-/// The same command, aimed at the moment on screen.
+/// The action that gives this command at the simulation time on screen.
 pub fn aimed(line: &str) -> Action {
     Action::now(line.parse::<Command>().expect(line))
 }
@@ -92,7 +92,7 @@ pub fn until(session: &Session, action: Action, is_over: fn(&Session) -> bool) -
     session
 }
 
-/// The same for several commands, each of which is waited for.
+/// The state after several commands, each of which is played until playback rests.
 pub fn after_all(session: &Session, lines: &[&str]) -> Session {
     lines.iter().fold(session.clone(), |session, line| after(&session, command(line)))
 }

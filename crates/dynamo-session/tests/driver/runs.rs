@@ -174,7 +174,8 @@ pub fn random(seed: u64) -> Script {
     extended(swarm::script(seed), seed)
 }
 
-/// The beginning of the same, in which a text can be read back: nodes have IDs and versions letters.
+/// The beginning of a seed's script, in which a text can be read back: nodes have IDs and versions
+/// letters.
 fn drawn(seed: u64) -> Script {
     let (mut script, mut requests) = (swarm::script(seed), 0);
     script.setup.layout.names.clear();

@@ -96,7 +96,7 @@ impl BranchTree {
         BranchTree { trunk_grows: true, ..BranchTree::new(trunk) }
     }
 
-    /// The same runs with another title and description, to be continued like one that is being made.
+    /// This tree with another title and description, to be continued like a run that is being made.
     pub fn titled(&self, about: Vec<String>) -> Self {
         let trunk = Script { about, ..self.trunk().clone() };
         BranchTree { trunk: Shared::new(trunk), trunk_grows: true, ..self.clone() }

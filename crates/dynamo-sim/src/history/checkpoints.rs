@@ -9,7 +9,8 @@ use crate::world::World;
 
 /// Records between two checkpoints, at first.
 pub(super) const CHECKPOINT_EVERY: usize = 1_000;
-/// The same after a change before the first checkpoint: another one is likely to follow.
+/// Records between two checkpoints after a change before the first checkpoint: another change is
+/// likely to follow.
 pub(super) const CHECKPOINT_EVERY_AFTER_COMMAND: usize = 100;
 /// The most checkpoints of a run. Beyond it, every second one is dropped.
 const MOST_CHECKPOINTS: usize = 64;
@@ -21,7 +22,7 @@ const CHECKPOINT_BYTES: usize = 32 << 20;
 #[derive(Clone, Debug)]
 pub(super) struct Checkpoints {
     kept: Vec<Checkpoint>,
-    /// Records between two of them.
+    /// Records between two checkpoints.
     every: usize,
     bytes: usize,
 }
@@ -102,7 +103,7 @@ impl Checkpoints {
         self.kept.iter().rfind(|checkpoint| checkpoint.state.0.moment() < moment)
     }
 
-    /// Those with at most this many records before them.
+    /// The checkpoints with at most this many records before them.
     pub(crate) fn up_to(&self, records: usize) -> Checkpoints {
         let kept = self.kept.iter().take_while(|checkpoint| checkpoint.records <= records);
         let kept: Vec<Checkpoint> = kept.cloned().collect();

@@ -133,7 +133,7 @@ impl Run {
         self.checkpoints.add(records, self.script.clone(), self.world.clone(), cursor.view);
     }
 
-    /// The same run with one more command. Later commands stay. Only what follows the last checkpoint
+    /// This run with one more command. Later commands stay. Only what follows the last checkpoint
     /// before it is played again.
     pub fn with_act(&self, at: Moment, command: Command) -> Run {
         let mut script = self.script().clone();

@@ -34,7 +34,7 @@ use crate::transcript::RULE;
 pub struct Saved {
     /// The run and its branches.
     pub tree: BranchTree,
-    /// Which of them was shown.
+    /// Which run of the tree was shown.
     pub shown: Place,
     /// What was shown; none in a plain script.
     pub bookmark: Option<Bookmark>,

@@ -46,7 +46,7 @@ fn list_marker(source: &str) -> Option<&str> {
     (number.is_some() || matches!(first, "-" | "*" | "+" | "•" | "–")).then_some(first)
 }
 
-/// The same where only a command is valid.
+/// Adds an example to an error in a place where only a command is valid.
 pub(super) fn add_command(error: ParseError, source: &str) -> ParseError {
     let command = Attempt::new(&error, source).command();
     let is_setup = command.starts_with("setup");

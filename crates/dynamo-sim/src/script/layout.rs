@@ -77,8 +77,8 @@ pub(super) fn show_scale(setup: &Setup) -> String {
     }
 }
 
-/// Also selects strategy 1, with as many tokens as the longest list has. `strategy` and `tokens` are
-/// read later and can override that.
+/// Reads the `positions` setting. It also selects strategy 1, with as many tokens as the longest
+/// list has. `strategy` and `tokens` are read later and can override that.
 pub(super) fn read_positions(setup: &mut Setup, text: &str) -> Result<(), String> {
     let is = |word: &str| text.trim().eq_ignore_ascii_case(word);
     let list = if is("even") || is("hashed") { Vec::new() } else { token_lists(text)? };

@@ -84,7 +84,7 @@ pub(super) fn quorum_fields(mut words: Words) -> Vec<Token> {
     fields.filter(|field| matches!(field.name(), "r" | "w")).collect()
 }
 
-/// The level of such a field, if it depends on N.
+/// The consistency level of an R or W field, if it depends on N.
 pub(super) fn relative(field: &Token) -> Option<&'static str> {
     ["quorum", "all"].into_iter().find(|level| field.value().eq_ignore_ascii_case(level))
 }

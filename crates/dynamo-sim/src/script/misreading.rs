@@ -125,7 +125,8 @@ fn outdated_level(reading: &Reading<'_>, run: usize) -> Option<ParseError> {
     quorums.error
 }
 
-/// The same for a script whose text is not at hand. The error refers to the printed script.
+/// Where a script does not do what it says. Like `misreading`, but for a script whose text is not
+/// at hand. The error refers to the printed script.
 pub fn printed_misreading(script: &Script) -> Option<ParseError> {
     // A printed script has no levels, so most need not be printed.
     let is_doubtful = script.setup.omits_home_zone || label_read_as_id(script).is_some();

@@ -36,11 +36,11 @@ pub enum Setting {
     Late(Duration),
     /// The share of messages in which a bit flips.
     Corruption(Rate),
-    /// Whether receivers detect and drop such messages.
+    /// Whether receivers detect and drop corrupted messages.
     Checksums(bool),
     /// How many messages a link carries at a time; more are lost. 0 means any number.
     Capacity(u16),
-    /// The same between nodes of different zones, if it differs.
+    /// How long messages travel between nodes of different zones, if that differs from `Latency`.
     ZoneLatency(Option<Latency>),
     /// Whether an empty answer counts toward R.
     NotFound(NotFound),

@@ -17,7 +17,7 @@ pub struct Settings {
     pub not_found: NotFound,
     /// How long messages travel.
     pub latency: Latency,
-    /// The same between nodes of different zones, if it differs.
+    /// How long messages travel between nodes of different zones, if that differs from `latency`.
     pub zone_latency: Option<Latency>,
     /// The share of messages that are lost.
     pub loss: Rate,
@@ -27,7 +27,7 @@ pub struct Settings {
     pub late: Duration,
     /// The share of messages in which a bit flips.
     pub corruption: Rate,
-    /// Whether receivers detect and drop such messages.
+    /// Whether receivers detect and drop corrupted messages.
     pub checksums: bool,
     /// How many messages a link carries at a time; 0 means any number.
     pub capacity: u16,

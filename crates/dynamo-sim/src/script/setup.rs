@@ -67,7 +67,7 @@ pub struct Setup {
     pub zones: Map<NodeId, Zone>,
     /// How long messages travel.
     pub latency: Latency,
-    /// The same between nodes of different zones, if it differs.
+    /// How long messages travel between nodes of different zones, if that differs from `latency`.
     pub zone_latency: Option<Latency>,
     /// What a message between nodes of different zones takes in addition.
     pub zone_delay: Duration,
@@ -157,7 +157,7 @@ impl Setup {
         setup
     }
 
-    /// The same setup with one token per node, node i of S at i/S of the ring: `positions=even`.
+    /// This setup with one token per node, node i of S at i/S of the ring: `positions=even`.
     pub fn evenly_spaced(mut self) -> Setup {
         self.layout.even = true;
         self.layout.tokens.clear();
@@ -265,7 +265,7 @@ impl Setup {
         Duration::micros(most.as_micros() + self.zone_delay.as_micros())
     }
 
-    /// The same setup with this many nodes, without what concerns the others.
+    /// This setup with the given number of nodes, without what concerns the other nodes.
     pub fn with_nodes(mut self, nodes: u16) -> Self {
         self.nodes = nodes;
         self.weights.retain(|node, _| node.0 <= nodes);

@@ -6,8 +6,8 @@ use dynamo_core::{Change, Duration, Versioning};
 use super::{Command, Driven, Rate, Script, Setting, Trigger};
 use crate::machine::MachineFault;
 
-/// One warning for each such setting that differs from its default, is changed by `set`, or is among
-/// the names in `given`.
+/// One warning for each setting without effect that differs from its default, is changed by `set`,
+/// or is among the names in `given`.
 pub fn unused_settings(script: &Script, given: &[&str]) -> Vec<String> {
     let (setup, config) = (&script.setup, &script.setup.config);
     let (mut has_zones, mut has_duplicates) =

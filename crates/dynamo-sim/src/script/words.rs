@@ -101,7 +101,7 @@ impl Words {
         Some(self.with_unit(token))
     }
 
-    /// The same among settings, where `sloppy=off` stands for `mode=strict`.
+    /// The next word among settings, where `sloppy=off` stands for `mode=strict`.
     pub(super) fn option(&mut self) -> Option<Token> {
         let mut token = self.next()?;
         match token.text.as_str() {
@@ -162,7 +162,7 @@ impl Words {
         }
     }
 
-    /// The same for keywords that are too many to list.
+    /// An error about a word that should be one of these keywords, which are too many to list.
     pub(super) fn unknown_keyword(
         &self,
         token: &Token,
@@ -248,7 +248,7 @@ impl Words {
         read(&token.text).ok_or_else(|| self.error(&token, expected))
     }
 
-    /// The same for a word that may be a display name.
+    /// The next word, which may be a node's display name, as `read` parses it.
     fn read_named<T>(
         &mut self,
         expected: &str,

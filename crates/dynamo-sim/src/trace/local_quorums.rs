@@ -107,7 +107,7 @@ impl Warnings {
     }
 }
 
-/// One sentence for each such problem up to a time, with the command that caused it.
+/// One sentence for each problem with local quorums up to a time, with the command that caused it.
 pub(super) async fn warnings(
     setup: &Setup,
     trace: &Trace,

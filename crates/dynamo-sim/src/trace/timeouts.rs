@@ -57,7 +57,7 @@ pub struct Advice {
 }
 
 impl Advice {
-    /// That for the request which this event started.
+    /// The advice for the request that this event started.
     pub fn of_request(settings: &Settings, trace: &Trace, started: EventId) -> Option<Self> {
         let record = trace.get(started)?;
         let TraceEvent::OperationStarted(operation) = &record.event else { return None };
@@ -74,7 +74,7 @@ impl Advice {
         self.text(confirmed) + "."
     }
 
-    /// The same without its last full stop.
+    /// The warning without its last full stop, with the `confirmed` timeouts or else the estimate.
     pub fn text(&self, confirmed: Option<&str>) -> String {
         let mut estimate = String::new();
         for (name, value) in &self.estimate {
@@ -93,12 +93,12 @@ pub struct Warnings {
 }
 
 impl Warnings {
-    /// Those of a run up to a time.
+    /// The warnings of a run up to a time.
     pub fn of(script: &Script, trace: &Trace, until: Time) -> Self {
         at_once(async |slicer| Warnings::in_slices(script, trace, until, slicer).await)
     }
 
-    /// The same, with pauses.
+    /// The warnings of a run up to a time, computed with pauses between slices of work.
     pub(crate) async fn in_slices(
         script: &Script,
         trace: &Trace,
@@ -191,7 +191,7 @@ impl RoundTrips {
         }
     }
 
-    /// The same as [`warnings`], once it has seen the trace up to this time.
+    /// The [`warnings`] of a run, once this has seen the trace up to `until`.
     pub async fn all_warnings(
         self,
         script: &Script,

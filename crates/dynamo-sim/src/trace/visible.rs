@@ -11,7 +11,7 @@ use crate::time::Time;
 pub(crate) type VisibleEvent = (Time, Hash);
 
 impl Trace {
-    /// Those among the first `count` records.
+    /// The visible events among the first `count` records.
     pub(crate) fn visible_events(&self, count: usize) -> Vec<VisibleEvent> {
         let whole = &self.full[..(count / SEGMENT).min(self.full.len())];
         let mut all = Vec::new();

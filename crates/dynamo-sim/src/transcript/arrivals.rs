@@ -19,7 +19,8 @@ impl Arrival {
         Arrival { sent, due, latest: due, end: None }
     }
 
-    /// Those of all messages, in order. One pass replaces a search through the flight of each.
+    /// The arrivals of all messages, in order. One pass replaces a search through the flight of
+    /// each.
     pub(crate) async fn all(trace: &Trace, slicer: &Slicer) -> Vec<Self> {
         let mut all = Vec::new();
         let mut see = |id, record: &Record| match record.event {
@@ -39,7 +40,7 @@ impl Arrival {
         all
     }
 
-    /// That of one message, from the known ones or else from the trace.
+    /// The arrival of one message, from the known ones or else from the trace.
     pub(crate) fn of(sent: EventId, due: Time, known: &[Self], trace: &Trace) -> Self {
         if let Ok(index) = known.binary_search_by_key(&sent, |it| it.sent) {
             return known[index];

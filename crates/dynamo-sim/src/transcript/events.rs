@@ -19,7 +19,7 @@ const MOST_SLOTS: usize = 4;
 pub(super) struct RowWriter<'a> {
     pub trace: &'a Trace,
     pub names: &'a DotNames,
-    /// Those that are known in advance.
+    /// The arrivals that are known in advance.
     pub arrivals: &'a [Arrival],
     /// Puts a value in quotes.
     pub quote: fn(&str) -> String,

@@ -15,7 +15,7 @@ pub struct ByRequest<T> {
     each: Map<ClientId, Shared<Map<u32, T>>>,
     /// The operation of each client that was inserted last. Its number need not be the highest.
     last: Map<ClientId, u32>,
-    /// Those of the run, which include operations that have not begun.
+    /// The labels of the run's puts, including puts that have not begun.
     pub(crate) labels: Labels,
 }
 
@@ -46,7 +46,7 @@ impl<T: Clone> ByRequest<T> {
         self.each.get(&id.client)?.get(&id.operation)
     }
 
-    /// The same, to be changed.
+    /// A mutable reference to the value of an operation.
     pub fn get_mut(&mut self, id: &RequestId) -> Option<&mut T> {
         Shared::make_mut(self.each.get_mut(&id.client)?).get_mut(&id.operation)
     }

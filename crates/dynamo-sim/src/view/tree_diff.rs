@@ -21,7 +21,7 @@ pub struct RangeDiff {
     pub root: TreeDiff,
 }
 
-/// The same node of two trees.
+/// A node of one Merkle tree, compared with the node at the same path in another.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TreeDiff {
     /// The path to it.

@@ -149,8 +149,7 @@ impl<A: Actor> World<A> {
         Ok(())
     }
 
-    /// The same command with what it leaves open: the nodes of zones, and which node is told of a
-    /// change.
+    /// Fills in what a command leaves open: the nodes of zones, and which node is told of a change.
     fn completed(&self, command: &Command) -> Result<Command, Refused> {
         let groups = |links: &Cut| match links {
             Cut::Zones(zones) => zones

@@ -40,7 +40,7 @@ impl<A: Actor> World<A> {
         self.release_delayed(node);
     }
 
-    /// The same, where chance decides how much of an unfinished append reaches the log.
+    /// Kills a process. A random draw decides how much of an unfinished append reaches the log.
     pub(super) fn crash_with_random_tear(
         &mut self,
         node: NodeId,

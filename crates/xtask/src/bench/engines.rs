@@ -13,7 +13,7 @@ use crate::tools::{self, Tool};
 
 /// Rounds that count, behind one that warms up.
 pub const ROUNDS: usize = 5;
-/// The same for D8, where what is wanted is near what is.
+/// Rounds that count for D8, which needs more because its result is close to its target.
 const D8_ROUNDS: usize = 15;
 /// Nodes, each with one client, and operations of each client.
 const SIZES: [(u64, u64); 3] = [(16, 20_000), (100, 1_600), (1_000, 160)];
@@ -25,7 +25,7 @@ struct Round {
     simcore: Measured,
     /// Event queue, network, chance and clients, under nodes and messages of the load's own.
     ours: Measured,
-    /// The same load through a world: effects one by one, records, commands.
+    /// The load through a whole world: effects one by one, records, commands.
     world: Measured,
     traced: Measured,
     wasm: Measured,

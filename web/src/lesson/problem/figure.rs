@@ -38,8 +38,9 @@ pub(crate) fn asked(session: &Session) -> Html {
     html! { if let Some(ring) = ring { <div class="problem-asked">{ ring }</div> } }
 }
 
-/// The same with the answer, once that is given. A small stage shows it in place of the run, whose
-/// nodes, ranks and positions would all look alike there, unless the student replays that.
+/// The ring of the open problem with the answer, once that is given. A small stage shows it in
+/// place of the run, whose nodes, ranks and positions would all look alike there, unless the
+/// student replays that.
 #[hook]
 pub(crate) fn use_answered(session: &Session) -> Option<Html> {
     let is_replayed = use_replay(session);

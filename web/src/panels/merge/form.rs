@@ -42,7 +42,7 @@ const HEIGHT_FOR_BRIEF: f64 = 576.0;
 pub(crate) struct Brief {
     /// What stays visible when it is folded.
     pub heading: String,
-    /// The rest.
+    /// What is hidden when it is folded.
     pub text: Html,
 }
 

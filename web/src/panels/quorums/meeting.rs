@@ -22,7 +22,7 @@ const MOST_SEARCHED: usize = 20;
 pub(crate) struct Side {
     /// The request. Without one, this is the worst case.
     pub request: Option<RequestId>,
-    /// Those that counted toward its quorum.
+    /// The nodes that counted toward the request's quorum.
     pub nodes: Vec<NodeId>,
     /// What became of it if its client got no result, such as `timed out`.
     pub setback: Option<&'static str>,

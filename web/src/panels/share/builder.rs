@@ -20,7 +20,8 @@ use dynamo_session::store::dialogs::{DialogChange, EmbedTexts};
 const CODE: &str = "share-embed";
 /// The preview reloads once the options have not changed for this long, in milliseconds.
 const PAUSE: u32 = 400;
-/// The same after a key. Each reload simulates the run again, so a pause between words starts none.
+/// The preview reloads this long after the last keystroke, in milliseconds. Each reload simulates
+/// the run again, so a pause between words starts none.
 const TYPING_PAUSE: u32 = 2_000;
 
 #[derive(PartialEq, Properties)]

@@ -5,7 +5,8 @@ use yew::prelude::*;
 
 use crate::kit::hooks::use_size;
 
-/// That number, which is at least 1, and the invisible copy of all sentences that measures it.
+/// How many whole sentences fit, which is at least 1, and the invisible copy of all sentences that
+/// measures it.
 #[hook]
 pub(crate) fn use_fitting(sentences: &[&str]) -> (usize, Html) {
     let ruler = use_node_ref();

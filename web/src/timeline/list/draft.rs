@@ -90,7 +90,7 @@ impl Draft {
         self.read(setup).as_ref() != Ok(&self.original)
     }
 
-    /// The same change as lines of a script, or with the reason why it is none. It keeps an
+    /// This draft as lines of a script, or with the reason why it cannot be read. It keeps an
     /// earlier error, because the change is still not applied.
     pub(crate) fn as_lines(&self, setup: &Setup) -> Draft {
         match self.read(setup) {

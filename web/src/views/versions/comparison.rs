@@ -90,7 +90,8 @@ pub(crate) fn comparison(letters: &[String; 2], clocks: &[Clock; 2]) -> Html {
     table(letters, clocks, [true; 2])
 }
 
-/// The same, given whether the client of each had seen the other.
+/// The table that compares two versions' clocks, given whether the client of each had seen the
+/// other version.
 fn table(letters: &[String; 2], clocks: &[Clock; 2], has_seen: [bool; 2]) -> Html {
     let label = format!("Clock comparison: {}", letters.join(", "));
     let [left, right] = clocks;

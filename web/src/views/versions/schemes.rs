@@ -1,4 +1,4 @@
-//! The same script under two versioning schemes: what each stores, and what a get returns.
+//! One script under two versioning schemes: what each stores, and what a get returns.
 
 use dynamo_analysis::inspect::history::VersionHistory;
 use dynamo_analysis::replicas::Notation;

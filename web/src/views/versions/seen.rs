@@ -37,7 +37,7 @@ impl Seen {
         self.rows[new.number - self.first][old.number - self.first]
     }
 
-    /// The same versions in the order of storing, related by what their clients had seen.
+    /// The given versions in the order of storing, related by what their clients had seen.
     pub(crate) fn relate(&self, versions: &[Version]) -> Vec<Version> {
         let all = in_order_of_storing(versions);
         let relate = |own: &&Version| {

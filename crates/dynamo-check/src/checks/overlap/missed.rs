@@ -61,7 +61,7 @@ impl MissedPuts {
         }
     }
 
-    /// Those of the puts that a get has missed which it may have had to find, oldest first.
+    /// The missed puts that a get may have been required to find, oldest first.
     pub(super) fn candidates(
         &mut self,
         missed: &PutSet,

@@ -17,7 +17,7 @@ type Versions = Shared<Set<RequestId>>;
 pub(super) struct Reads {
     /// The newest versions of each key that reads have returned.
     returned: Map<Key, Versions>,
-    /// The same when each open read began.
+    /// For each open read, the newest versions of its key that reads had returned when it began.
     open: Map<RequestId, Versions>,
 }
 

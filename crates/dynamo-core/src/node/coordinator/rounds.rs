@@ -93,7 +93,7 @@ impl Rounds {
         self.each(Round::replicas)
     }
 
-    /// The first of them on the clockwise walk whose answer counts.
+    /// The first replica on the clockwise walk that has got the write and whose response counts.
     pub(crate) fn first(&self) -> NodeId {
         self.first.first()
     }

@@ -50,7 +50,7 @@ impl Bytes {
         }
     }
 
-    /// The same for writing, which encodes the segment.
+    /// The bytes from an offset to the end of its segment, for writing. This encodes the segment.
     pub(super) fn edit(&mut self, at: usize) -> &mut [u8] {
         let (start, bytes) = self.encoded(self.segment_of(at));
         &mut bytes[at - start..]

@@ -144,7 +144,7 @@ pub fn remark(trace: &Trace, view: &View, account: &Account) -> Option<String> {
     Words::of(account, view).detour(&detour)
 }
 
-/// Those of the awaited nodes that responded to the coordinator in time, apart from itself.
+/// The awaited nodes that responded to the coordinator in time, apart from the coordinator itself.
 fn replicas_among(awaited: &[(NodeId, FaultKind)], account: &Account) -> Vec<NodeId> {
     let Some(attempt) = account.success() else { return Vec::new() };
     let responders = attempt.responders().into_iter().map(|contact| contact.replica.node);

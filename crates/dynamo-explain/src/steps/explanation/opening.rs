@@ -221,7 +221,7 @@ pub(crate) fn of_siblings(view: &View, audit: &Audit, puts: &[RequestId]) -> Str
     format!("The get {}.", returned_siblings(view, audit, puts))
 }
 
-/// The same without its subject.
+/// Why a get returned the versions of several puts, as the predicate of a sentence.
 pub(crate) fn returned_siblings(view: &View, audit: &Audit, puts: &[RequestId]) -> String {
     let name = |put| Naming::new(view, Style::Tombstones).of_put(put);
     let cause = match rivals(audit, puts) {

@@ -45,7 +45,7 @@ pub(super) enum Kind {
         delete: RequestId,
         value: RequestId,
     },
-    /// That value spreads again.
+    /// A deleted value spreads again after its tombstone was collected.
     Revival(RequestId),
 }
 

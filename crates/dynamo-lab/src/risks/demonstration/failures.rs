@@ -27,7 +27,7 @@ impl Scene<'_> {
         Some(self.rehearsal.result(put, UNDISTURBED)? != Ended::Stored)
     }
 
-    /// The same for a get.
+    /// Crashes the nodes that a get tries, in its order, and returns whether the get fails.
     pub(super) fn failed_get(&mut self, outage: Outage) -> Option<bool> {
         self.prepare()?;
         let all = [self.replicas, self.others].concat();

@@ -23,9 +23,9 @@ pub enum Stops {
     /// All.
     #[default]
     Both,
-    /// Those that they send.
+    /// The messages that they send.
     Sent,
-    /// Those that are sent to them.
+    /// The messages that are sent to them.
     Received,
 }
 

@@ -17,7 +17,7 @@ use crate::stage::parts::text::{SMALLEST, centred, fitted, text_width};
 
 /// The beginning of the ID of the button that releases a message.
 pub const RELEASE: &str = "release.";
-/// The same for the button that reads through its receiver.
+/// The beginning of the ID of the button that reads through a held message's receiver.
 pub const GET_THROUGH: &str = "get-through.";
 
 /// The height of a button, and the distance of its centre from that of the message.

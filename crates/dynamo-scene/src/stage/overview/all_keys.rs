@@ -106,7 +106,7 @@ fn ring_of_shares<'a>(scene: &Scene<'a>, placement: &'a Placement) -> Option<&'a
     }
 }
 
-/// A member's share of that ring.
+/// A member's share of the ring that `ring_of_shares` selects.
 fn shown_share(scene: &Scene<'_>, placement: &Placement, node: NodeId) -> Option<String> {
     let ring = ring_of_shares(scene, placement)?;
     ring.member(node).map(|_| format!("{}%", share(ring, node)))

@@ -73,7 +73,7 @@ impl Look {
         if is_ordinary && !self.is_strong && self.risk.is_none() { lane * 0.4 } else { lane }
     }
 
-    /// One such mark, for a legend.
+    /// A mark with this look, for a legend.
     pub(crate) fn sample(self, id: String, at: Point) -> Item {
         let shape = match self.is_lane {
             true => Shape::Dots { d: format!("M{}m-5.5 0h11", place(at)), size: self.width(7.0) },

@@ -16,7 +16,7 @@ pub(in crate::stage) const FINGER: (f64, f64) = (44.0, 44.0);
 /// The least distance between a label and anything else.
 const CLEAR: f64 = 2.0;
 
-/// That between a label and a line, which leaves room for arrow heads and crosses.
+/// The least distance between a label and a line, which leaves room for arrow heads and crosses.
 const OFF_LINE: f64 = 6.5;
 
 /// What is in the picture already.
@@ -57,7 +57,8 @@ impl<'a> Room<'a> {
         self.is_apart(area, CLEAR, OFF_LINE, &[])
     }
 
-    /// The same for a message, which may cover the ways between its sender and its receiver.
+    /// Whether an area is free for a message, which may cover the ways between its sender and its
+    /// receiver.
     pub(crate) fn is_free_between(&self, area: &Area, ends: [Endpoint; 2]) -> bool {
         self.is_apart(area, 0.5, OFF_LINE, &ends)
     }
@@ -145,7 +146,8 @@ impl<'a> Room<'a> {
         Some(area)
     }
 
-    /// The same for bare text, which must not lie on the ring or on a boundary either.
+    /// Takes the first place that is free for bare text, which must not overlap the ring or a
+    /// boundary either.
     pub(crate) fn take_clear(&mut self, places: impl IntoIterator<Item = Area>) -> Option<Area> {
         self.take_off_ring(&mut places.into_iter())
     }

@@ -51,7 +51,7 @@ fn others<'a>(scene: &Scene<'a>) -> impl Iterator<Item = &'a Key> {
     drawn(scene.view).filter(|key| scene.has_other_keys() && scene.focus != Some(*key))
 }
 
-/// Those of them that have a label.
+/// The keys besides the focused one that are drawn with a label.
 fn named<'a>(scene: &Scene<'a>) -> Vec<&'a Key> {
     let view = scene.view;
     let is_named = |key: &&Key| view.minted.len() <= LABELLED || view.ring.is_key_placed(key);

@@ -30,7 +30,7 @@ struct Visit {
     hash: Option<String>,
 }
 
-/// The latest of them.
+/// The latest visits to runs other than the user's own.
 #[derive(Default)]
 pub(super) struct Visits(Vec<Visit>);
 

@@ -66,7 +66,7 @@ pub(crate) struct Conditions {
 }
 
 impl Conditions {
-    /// Those of a request of a run, given a view in which it has begun.
+    /// The conditions of a request of a run, given a view in which the request has begun.
     pub(crate) fn of(run: &SharedRun, view: &View, request: RequestId) -> Option<Conditions> {
         let state = view.requests.get(&request)?;
         let run = run.get();

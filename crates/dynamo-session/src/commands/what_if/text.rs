@@ -70,7 +70,8 @@ impl WhatIf {
         lines.join("\n")
     }
 
-    /// Reads such a text. Whether its values suit a script shows only when it is applied.
+    /// Reads the text that `print` writes. Whether its values suit a script shows only when it is
+    /// applied.
     fn parse(text: &str) -> Option<WhatIf> {
         let mut what_if = WhatIf::default();
         for line in text.lines() {

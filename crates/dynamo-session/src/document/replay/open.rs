@@ -25,7 +25,7 @@ impl OpenReplay {
         OpenReplay { what_if, result: None, turn: 0 }
     }
 
-    /// The same replay with both runs, at the turn that its answer is about.
+    /// This replay with both runs simulated, at the turn that its answer is about.
     pub(crate) fn simulated(&self, document: &Document) -> Result<OpenReplay, Refusal> {
         let replayed = document.replayed(&self.what_if)?;
         if replayed.turns.is_empty() {

@@ -20,7 +20,7 @@ impl Outcomes {
     /// This long after a request, it has ended in a replay too, and its late responses have arrived.
     pub(crate) const SLACK: Duration = Duration::seconds(2);
 
-    /// Those of two runs that share a clock, as under traffic.
+    /// The outcomes at one time of two runs that share a clock, as under traffic.
     pub(crate) fn at(runs: [SharedRun; 2], time: Time) -> Outcomes {
         let runs = runs.map(|run| run.known_to(time));
         let views = runs.each_ref().map(|run| run.get().view_at(Moment::end_of(time)));
@@ -65,7 +65,8 @@ impl Outcomes {
         })
     }
 
-    /// The same result can be wrong in one run, and right in the other.
+    /// Describes a request whose result is equal in both runs, but wrong in one and right in the
+    /// other.
     fn other_verdict(&self, id: RequestId) -> Option<String> {
         let name = |view: &View, put| Naming::new(view, Style::Tombstones).of_put(put);
         let same = "the get returns the same value";

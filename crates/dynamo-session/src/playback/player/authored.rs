@@ -17,8 +17,9 @@ pub(super) struct Authored {
 }
 
 impl Authored {
-    /// Those that are due after one moment, or from the beginning, and up to another; in order. A
-    /// step that outlasts the stop keeps its caption for later, because that could answer a question.
+    /// The captions that are due after one time, or from the beginning, and up to another; in
+    /// order. A step that outlasts the stop keeps its caption for later, because that could answer
+    /// a question.
     pub(crate) fn due(
         run: &SharedRun,
         after: Option<Moment>,

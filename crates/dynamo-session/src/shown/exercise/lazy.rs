@@ -42,7 +42,7 @@ impl Loophole {
 /// The search for the loopholes of one exercise. It goes through a session, as a student's presses
 /// do, and one press at a time, so that a page can respond in between.
 pub struct LazyStudent {
-    /// Those found so far.
+    /// The loopholes found so far.
     pub loopholes: Vec<Loophole>,
     /// The attempts that are still to be continued, the next one last.
     open: Vec<Attempt>,

@@ -138,7 +138,7 @@ impl HomeworkAttempt {
         format!("{ATTEMPT}{}.{}", self.lesson, self.id)
     }
 
-    /// The same attempt without any work.
+    /// A copy of this attempt without any work.
     pub(super) fn emptied(&self) -> HomeworkAttempt {
         HomeworkAttempt {
             lesson: self.lesson.clone(),

@@ -294,7 +294,8 @@ impl Homework {
         self.open_problems(session, study, &attempt)
     }
 
-    /// The same for more problems of the open set. If that was assigned, they are a further attempt.
+    /// The state in which the reader practises with more problems of the open set. If that was
+    /// assigned, they are a further attempt.
     pub fn practise_again(&mut self, session: &Session, study: Study) -> Session {
         let open = self.work().map(|work| work.attempt.clone());
         let Some(open) = open.filter(HomeworkAttempt::is_at_drawn_assignment) else {

@@ -95,7 +95,7 @@ pub(super) fn results(store: &Store) -> Vec<(String, String)> {
     lines.map(|(id, json)| (id.into(), json.into())).collect()
 }
 
-/// The results of one of those lessons.
+/// The results of one lesson on the device.
 pub(super) fn results_of(store: &Store, lesson: &str) -> Option<String> {
     results(store).into_iter().find(|(id, _)| id == lesson).map(|(_, json)| json)
 }

@@ -7,7 +7,8 @@ use crate::storage::library::Scope;
 
 /// Before a document's ID: how its versions are named.
 const OF_DOCUMENT: &str = "labels.";
-/// In the tab's storage: the same for the run that was on screen, which may not be stored.
+/// In the tab's storage: how versions are named in the run that was on screen, which may not be
+/// stored.
 pub(super) const OF_SHOWN: &str = "on-screen-labels";
 
 /// The text to store, which is empty if the script is enough.

@@ -14,10 +14,10 @@ use crate::storage::library::{Scope, StoredDocument, revision};
 
 /// What versions 0.2.x call [`FREE_PLAY`].
 const OLD_FREE_PLAY: &str = "free-play";
-/// Their names and today's for a tab's lists of words, some of which are IDs.
+/// The 0.2.x names and the current names of a tab's lists of words, some of which are IDs.
 const OLD_LISTS: [(&str, &str); 4] =
     [(OLD_FREE_PLAY, FREE_PLAY), ("open", OPEN), ("editing", EDITING), ("open-draft", DRAFT)];
-/// The same for a tab's texts without IDs.
+/// The 0.2.x names and the current names of a tab's texts without IDs.
 const OLD_TEXTS: [(&str, &str); 2] = [("shown", SHOWN), ("labels", OF_SHOWN)];
 
 /// What the versions without a library call [`SHOWN`].

@@ -16,7 +16,7 @@ const SLIDE: &str = "presented-slide";
 /// In the tab's storage: the tour's last prediction with its verdict.
 const GUESS: &str = "tour-guess";
 
-/// The names of these notes, which the tab's next page overwrites.
+/// The names of the notes about the screen, which the tab's next page overwrites.
 pub const SCREEN_NOTES: [&str; 2] = [SLIDE, GUESS];
 
 #[derive(Serialize, Deserialize)]

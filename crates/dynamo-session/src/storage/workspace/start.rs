@@ -88,7 +88,8 @@ impl Workspace {
         }
     }
 
-    /// The same for a page that was not a trial when it closed.
+    /// The first state of a page that was not a trial when it closed, and whether that is the state
+    /// in which it closed.
     pub(super) fn resume(
         &mut self,
         begun: Session,

@@ -17,7 +17,7 @@ use crate::trace::preparation::{LongWork, STEP, do_work, result_of_work, spend};
 const LIVE_SLICE: Duration = Duration::seconds(1);
 /// The work that an action waits for. The rest of a larger run loads while that is shown.
 pub(crate) const WORK_BEFORE_SHOWING: u64 = 200_000 * EVENT_WORK;
-/// The same where nothing can be shown meanwhile; see [`without_waiting`].
+/// The work that an action waits for where nothing can be shown meanwhile; see [`without_waiting`].
 const HURRIED_WORK: u64 = 20_000 * EVENT_WORK;
 /// After this much work at a stretch, the audit keeps up. It would be too long for the first render.
 const MOST_UNAUDITED_WORK: u64 = 3 * STEP;

@@ -26,14 +26,14 @@ impl Reading {
 /// The few readings of a run that are kept, because each is as large as its index.
 #[derive(Debug, Default)]
 pub(super) struct Readings {
-    /// That at the last change, where Undo resumes.
+    /// The reading at the last change, where Undo resumes.
     at_change: Option<Reading>,
     /// The last two. The later one can be ahead of the playhead.
     recent: Vec<Reading>,
 }
 
 impl Readings {
-    /// Those of a run that has just been changed.
+    /// The readings of a run that has just been changed.
     pub(super) fn after_change(reading: Reading) -> Readings {
         Readings { at_change: Some(reading), recent: Vec::new() }
     }

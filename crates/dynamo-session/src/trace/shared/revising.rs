@@ -19,7 +19,7 @@ const STEP: usize = 2_000;
 const COPYING: u64 = 500 * EVENT_WORK;
 
 impl SharedRun {
-    /// The same run with one more command.
+    /// This run with one more command.
     pub(crate) fn with_command(&self, at: Moment, command: Command) -> Self {
         let mut script = self.get().script().clone();
         script.insert(at, command);

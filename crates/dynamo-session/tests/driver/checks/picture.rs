@@ -173,7 +173,7 @@ fn looks_blocked(picture: &Picture, a: Endpoint, b: Endpoint) -> bool {
     picture.find(&format!("cut.link.{a}.{b}")).is_some() || both(format!("cut.link.{b}.{a}"))
 }
 
-/// The same holds between clients and nodes.
+/// Checks that the picture shows which links work, both among nodes and between clients and nodes.
 fn check_reach(view: &View, picture: &Picture) {
     let Some(sides) = check_node_reach(view, picture) else { return };
     let is_cut = |a: Endpoint, b: Endpoint| view.links.cuts.holds_back(a, b);

@@ -236,7 +236,8 @@ impl Beat {
         }
     }
 
-    /// The same motion under another caption than its record's, which the viewer then has not seen.
+    /// This beat with its motion, but under another caption than its record's, which the viewer
+    /// then has not seen.
     fn reworded(mut self, text: String, rank: Rank, topic: Option<Topic>) -> Beat {
         self.topics.retain(|topic| matches!(topic, Topic::Motion(_)));
         self.topics.extend(topic);

@@ -11,7 +11,8 @@ use crate::session::{Session, Stored};
 use crate::storage::library::{self, Scope};
 
 const OLD_EDIT: &str = "step.";
-/// Before such a key: the text that was imported from it. The key itself stays for its release.
+/// Before an `OLD_EDIT` key: the text that was imported from it. The key itself stays for its
+/// release.
 const IMPORTED: &str = "imported-";
 
 /// `HASH.COUNT` for each step.
