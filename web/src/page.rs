@@ -53,7 +53,6 @@ pub(crate) fn App() -> Html {
     let pictured = session.poster().map_or_else(|| session.clone(), Rc::new);
     let shown = use_shown(&pictured);
     let form = *use_memo((), |()| Form::of_the_address());
-    let open = dispatch.dialogs().current();
     let is_seen = use_intersection(None);
     use_playback(session.player.is_playing() && is_seen, &dispatch);
     let lock = dispatch.lock();
@@ -76,10 +75,10 @@ pub(crate) fn App() -> Html {
     let narration = access::use_access(&session, &shown);
     let question = use_question(&session, &dispatch);
     let body = match form {
-        Form::Page => html! { <Page session={session.clone()} shown={shown.clone()} {open} /> },
+        Form::Page => html! { <Page session={session.clone()} shown={shown.clone()} /> },
         Form::Paper => html! { <Paper session={session.clone()} /> },
         Form::Embed => {
-            html! { <Embed session={session.clone()} {pictured} shown={shown.clone()} {open} /> }
+            html! { <Embed session={session.clone()} {pictured} shown={shown.clone()} /> }
         }
     };
     html! {

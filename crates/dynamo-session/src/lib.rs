@@ -119,6 +119,7 @@ mod navigation;
 pub mod notices;
 pub mod overlays;
 pub mod playback;
+pub mod request_form;
 pub mod selection;
 pub mod session;
 pub mod shown;

@@ -1,13 +1,15 @@
-//! What is open over the run: the merge table, an enlarged view, a tool, an inspector, "Why?" and
-//! the replay of "What if…". [`Overlays`] is the only place that stores this.
+//! What is open over the run: the merge table, an enlarged view, a tool, an inspector, "Why?", the
+//! replay of "What if…" and a dialog. [`Overlays`] is the only place that stores this.
 //!
 //! | File | Has |
 //! |---|---|
 //! | `panel.rs` | Which of them the side column shows, and how much room that takes |
 //! | `merge_table.rs` | The merge table, and the get that will open it |
 //! | `explaining.rs` | Opening, stepping through and closing "Why?", whose answer is in `why.rs` |
+//! | `dialog.rs` | The kinds of dialog |
 //! | `layers.rs` | The order in which Back closes them, and the form in which an address has them |
 
+mod dialog;
 mod explaining;
 mod layers;
 mod merge_table;
@@ -18,6 +20,8 @@ pub mod why;
 
 use std::rc::Rc;
 
+use dialog::Dialogs;
+pub use dialog::{DialogChange, DialogKind, Proposal};
 use dynamo_analysis::overview::Mode;
 use dynamo_analysis::pick::Pick;
 pub(crate) use explaining::BeforeWhy;
@@ -46,6 +50,7 @@ pub struct Overlays {
     inspection: Inspection,
     why: Option<OpenWhy>,
     replay: Option<Rc<OpenReplay>>,
+    dialogs: Dialogs,
     /// The panels that take the whole of a small window while they are visible.
     filling: Vec<Panel>,
 }
@@ -88,7 +93,17 @@ impl Overlays {
 
     /// What stays open when another document opens.
     pub(crate) fn kept_for_other_document(&self) -> Overlays {
-        Overlays { tool: self.tool, ..Overlays::default() }
+        Overlays { tool: self.tool, dialogs: self.dialogs.clone(), ..Overlays::default() }
+    }
+
+    /// What a snapshot keeps of these overlays.
+    pub(crate) fn for_snapshot(&self) -> Overlays {
+        Overlays { dialogs: Dialogs::default(), ..self.without_runs() }
+    }
+
+    /// Returns to the overlays of a snapshot. An open dialog stays open.
+    pub(crate) fn restore(&mut self, of_snapshot: &Overlays) {
+        *self = Overlays { dialogs: self.dialogs.clone(), ..of_snapshot.clone() };
     }
 
     /// These overlays without the parts that hold a run, which end when the document is replaced.

@@ -32,7 +32,7 @@ pub struct Selection {
     pub(super) typed_key: Option<Key>,
     /// The selected node, client, key, message or request.
     pub pick: Option<Pick>,
-    /// The client whose reach All keys shows.
+    /// The client of the request form, whose reach All keys shows.
     pub client: Option<ClientId>,
     /// What the text under the pointer refers to. The ring highlights it.
     pub lit: Option<Pick>,

@@ -14,6 +14,7 @@ mod stored;
 mod transport;
 
 use std::ops::Deref;
+use std::rc::Rc;
 
 pub use action::Action;
 use action::Interrupts;
@@ -26,7 +27,6 @@ pub use navigate::Navigate;
 pub use stored::Stored;
 pub use transport::{Clock, Transport};
 
-use crate::commands::forms::PutOptions;
 use crate::document::Document;
 use crate::document::activity::Activity;
 use crate::document::file::fresh;
@@ -37,6 +37,7 @@ use crate::navigation::Navigation;
 use crate::notices::Notice;
 pub use crate::playback::Jump;
 use crate::playback::Playback;
+use crate::request_form::RequestForm;
 use crate::selection::Selection;
 pub use crate::teaching::Presenting;
 use crate::teaching::Teaching;
@@ -58,7 +59,7 @@ pub struct Session {
     navigation: Navigation,
     teaching: Teaching,
     tour: Tour,
-    put_options: PutOptions,
+    form: Rc<RequestForm>,
     /// Whether nothing leads to another branch, so that a new one is not worth a notice.
     hides_branches: bool,
 }
@@ -89,7 +90,7 @@ impl Session {
             navigation: Navigation::default(),
             teaching: Teaching::default(),
             tour: Tour::default(),
-            put_options: PutOptions::default(),
+            form: Rc::default(),
             hides_branches: false,
         }
     }
@@ -189,7 +190,7 @@ impl Session {
 
     /// Every change ends here, where each owner follows what the ones before it have settled.
     fn finish(mut self, before: &Session) -> Session {
-        let Session { playback, navigation, teaching, .. } = &mut self;
+        let Session { playback, navigation, teaching, form, .. } = &mut self;
         follow::follow_change(playback, &before.playback);
         // This may renew the document's handle, to which an author's reminders belong.
         navigation.separate_lesson(playback, (&before.playback, &before.navigation));
@@ -199,6 +200,9 @@ impl Session {
         // A get that has ended opens its merge, and so can change the mode.
         merge_table::open_awaited_merge(playback);
         playback.prepare_next(&before.playback);
+        if form.visit() != navigation.visit() {
+            *form = Rc::new(RequestForm::new(navigation.visit()));
+        }
         self
     }
 

@@ -6,7 +6,7 @@
 //! store the same script as patient ones. `store/kind.rs` says what becomes of each further press.
 
 mod browsing;
-pub mod dialogs;
+pub mod dialog_drafts;
 mod homework;
 mod hosting;
 mod kind;
@@ -16,7 +16,7 @@ mod work;
 
 use std::rc::Rc;
 
-use dialogs::{DialogChange, Dialogs};
+use dialog_drafts::{DialogDrafts, DraftChange};
 pub use homework::HomeworkChange;
 pub use hosting::{HostCall, QueueStep};
 use kind::Kind;
@@ -42,8 +42,8 @@ pub enum Message {
     Call(Action),
     /// Finishes what waits, however long that takes.
     Finish,
-    /// Opens or closes a dialog, or keeps what is typed there.
-    Dialog(DialogChange),
+    /// Keeps what is typed into a dialog.
+    DialogDraft(DraftChange),
     /// Opens or changes a stored document.
     Work(WorkChange),
     /// Chooses or deletes a student's attempt.
@@ -64,7 +64,7 @@ macro_rules! from_subjects {
     )*};
 }
 from_subjects!(
-    Dialog(DialogChange),
+    DialogDraft(DraftChange),
     Work(WorkChange),
     Homework(HomeworkChange),
     Remark(Remark),
@@ -95,11 +95,11 @@ pub enum Due {
     AfterPaint,
 }
 
-/// The session, the stored documents, the dialogs and the work that waits.
+/// The session, the stored documents, the drafts of dialogs and the work that waits.
 pub struct Store {
     session: Rc<Session>,
     workspace: Workspace,
-    dialogs: Dialogs,
+    dialog_drafts: DialogDrafts,
     waiting: Option<Waiting>,
     /// The page's own work, once an attempt at it has been interrupted.
     underway: Option<Underway>,
@@ -115,7 +115,7 @@ impl Store {
         Store {
             session: Rc::new(workspace.commit(session)),
             workspace,
-            dialogs: Dialogs::default(),
+            dialog_drafts: DialogDrafts::default(),
             waiting: None,
             underway: None,
             waiting_id: 0,
@@ -133,9 +133,9 @@ impl Store {
         &self.workspace
     }
 
-    /// The dialogs.
-    pub fn dialogs(&self) -> &Dialogs {
-        &self.dialogs
+    /// What was typed into dialogs.
+    pub fn dialog_drafts(&self) -> &DialogDrafts {
+        &self.dialog_drafts
     }
 
     /// Whether a press has yet to be applied.
@@ -169,7 +169,7 @@ impl Store {
                 return if reply == Reply::Waits { Reply::Applied } else { reply };
             }
             Message::Finish => self.finish(),
-            Message::Dialog(change) => self.dialogs.apply(change),
+            Message::DialogDraft(change) => self.dialog_drafts.apply(change),
             Message::Work(change) => self.change_work(change),
             Message::Homework(change) => self.change_homework(change),
             Message::Remark(remark) => self.keep(remark),

@@ -30,6 +30,7 @@ mod narration;
 mod offers;
 mod outdated;
 mod own_values;
+mod owners;
 mod pair;
 mod panels;
 mod period;

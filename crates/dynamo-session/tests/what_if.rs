@@ -1,9 +1,10 @@
 //! "What if…" of one request: the suggestion, the menu, and the replay that opens at the request.
 
 use dynamo_core::{RequestId, Strictness, Versioning};
-use dynamo_session::commands::forms::OperationForm;
+use dynamo_session::commands::forms::RequestOptions;
 use dynamo_session::commands::what_if::WhatIf;
 use dynamo_session::commands::what_if::choices::{Choice, SettingChoices, menu};
+use dynamo_session::request_form::FormChange;
 use dynamo_session::session::{Action, Explain, Merge, Replaying, Select, Session, Transport};
 use dynamo_session::shown::replay::Comparison;
 use dynamo_session::trace::asked;
@@ -189,8 +190,8 @@ fn other_results_get_the_setting_that_changes_them() {
 fn a_merge_reports_a_wrong_w() {
     let session = clicked(&["c1 put basket a", "c2 put basket b", "c1 get basket"]);
     let merge = |w: &str| {
-        let form = OperationForm { w: w.into(), ..Default::default() };
-        let typed = session.reduce(Action::Merge(Merge::Options(form.put_options(3))));
+        let options = RequestOptions { w: w.into(), ..Default::default() };
+        let typed = session.reduce(FormChange::Options(options));
         typed.reduce(Action::Merge(Merge::Open(id(&session, "c1.2"))))
     };
     assert!(merge("3").overlays.merging().is_some());

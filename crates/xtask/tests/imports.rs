@@ -27,6 +27,7 @@ const SUBJECTS: &[&str] = &[
     "trace",
     "notices",
     "commands",
+    "request_form",
     "status",
     "merge",
     "selection",

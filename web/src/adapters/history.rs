@@ -31,8 +31,7 @@ impl Timed {
             self.history.give_up_waiting();
             self.restart_timer();
         }
-        let has_dialog = dispatch.dialogs().current().is_some();
-        self.history.follow(&dispatch.session(), has_dialog);
+        self.history.follow(&dispatch.session());
         // A wait that is under way keeps its timer.
         if self.history.is_going_back() && self.wait.is_none() {
             self.restart_timer();

@@ -12,7 +12,7 @@ use dynamo_session::address::options::Screen;
 use dynamo_session::session::{Action, Author, Merge, Select, Session};
 use dynamo_session::storage::workspace::{Arrival, Workspace};
 use dynamo_session::store::WorkChange;
-use dynamo_session::store::dialogs::DialogChange;
+use dynamo_session::store::dialog_drafts::DraftChange;
 use dynamo_session::tool::Tool;
 use dynamo_session::trace::asked::request_named;
 use gloo_timers::callback::Timeout;
@@ -171,7 +171,7 @@ pub(crate) fn use_reload(session: &Rc<Session>, dispatch: &Dispatch) {
     // The fields of a tool or of the merge form exist once it is open, which renews the overlays.
     let waiting = use_mut_ref(|| {
         let conflict = storage::read_here(CONFLICT).filter(|_| is_resumed());
-        dispatch.send(DialogChange::ConflictDraft(conflict.unwrap_or_default()));
+        dispatch.send(DraftChange::ConflictText(conflict.unwrap_or_default()));
         let typed = storage::read_here(TYPED).filter(|_| is_resumed()).unwrap_or_default();
         typed.lines().map(String::from).collect::<Vec<_>>()
     });
@@ -197,7 +197,7 @@ pub(crate) fn use_reload(session: &Rc<Session>, dispatch: &Dispatch) {
         let merge = session.overlays.merging();
         let merge = merge.map(|it| format!("{}\n{}", it.read, it.draft.print()));
         storage::keep_here(MERGE, &merge.unwrap_or_default());
-        storage::keep_here(CONFLICT, &dispatch.dialogs().conflict_draft);
+        storage::keep_here(CONFLICT, &dispatch.dialog_drafts().conflict_text);
         let later: String = waiting.borrow().iter().map(|line| format!("{line}\n")).collect();
         storage::keep_here(TYPED, &(typed().unwrap_or_default() + &later));
     });

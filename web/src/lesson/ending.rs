@@ -19,7 +19,7 @@ use crate::kit::tag;
 use crate::platform::progress;
 use crate::state::store::Dispatch;
 use crate::state::surface::Surface;
-use dynamo_session::store::dialogs::Open;
+use dynamo_session::overlays::DialogKind;
 
 /// The text and its buttons. Without `credit`, nothing mentions points.
 pub(crate) fn ending(
@@ -128,7 +128,7 @@ fn hand_in_place(
 
 fn hand_in_button(dispatch: &Dispatch, is_main: bool) -> Html {
     let dispatch = dispatch.clone();
-    let onclick = move |_| dispatch.open_dialog(Open::HandIn);
+    let onclick = move |_| dispatch.open_dialog(DialogKind::HandIn);
     html! {
         <button type="button" class={classes!("button", is_main.then_some("is-main"))} data-next={is_main.then_some("")} {onclick}>{ HAND_IN }</button>
     }

@@ -87,7 +87,7 @@ fn controls(
             { leading.unwrap_or_default() }
             { totals.unwrap_or_default() }
             if topic != Topic::OneKey { <ModeControls shown={shown.in_turn()} {topic} /> }
-            <Write key={session.visit()} shown={shown.clone()} {faults} {is_wide} can_fold={topic != Topic::OneKey} />
+            <Write key={session.visit()} shown={shown.clone()} form={session.form().clone()} {faults} {is_wide} can_fold={topic != Topic::OneKey} />
             { story.unwrap_or_default() }
             { cluster(if is_wide { Part::All } else { Part::Rest }) }
             if !is_wide { { after } }

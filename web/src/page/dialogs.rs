@@ -25,11 +25,11 @@ use crate::platform::progress;
 use crate::state::store::Dispatch;
 use crate::timeline::transport::present;
 use crate::views::figure;
-use dynamo_session::store::dialogs::Open;
+use dynamo_session::overlays::DialogKind;
 
 /// Opens a dialog. A lesson that the list of steps can show opens there instead.
-pub(crate) fn show(what: Open, dispatch: &Dispatch) {
-    if what == Open::Lesson && !is_withheld(&dispatch.session()) {
+pub(crate) fn show(what: DialogKind, dispatch: &Dispatch) {
+    if what == DialogKind::Lesson && !is_withheld(&dispatch.session()) {
         dispatch.send(WorkChange::EditLesson);
     } else {
         dispatch.open_dialog(what);
@@ -44,7 +44,7 @@ fn open_editor(dispatch: &Dispatch) {
         dispatch.send(WorkChange::OpenPresented);
     }
     if dispatch.session().document.study().is_some() {
-        return show(Open::Lesson, dispatch);
+        return show(DialogKind::Lesson, dispatch);
     }
     // Adding steps needs the controls of free play, which the tour does not have.
     if dispatch.session().chapter().is_some() {
@@ -55,39 +55,36 @@ fn open_editor(dispatch: &Dispatch) {
 }
 
 /// The open dialog, if any.
-pub(crate) fn dialog(
-    session: &Rc<Session>,
-    shown: &Shown,
-    open: Option<Open>,
-    dispatch: &Dispatch,
-) -> Html {
-    let Some(open) = open else { return Html::default() };
+pub(crate) fn dialog(session: &Rc<Session>, shown: &Shown, dispatch: &Dispatch) -> Html {
+    let Some(open) = session.overlays.dialog().cloned() else { return Html::default() };
     let on_close = {
         let dispatch = dispatch.clone();
         Callback::from(move |()| dispatch.close_dialog())
     };
     match open {
-        Open::Share => share(session, shown, dispatch, on_close),
-        Open::Lesson if is_withheld(session) => html! {
+        DialogKind::Share => share(session, shown, dispatch, on_close),
+        DialogKind::Lesson if is_withheld(session) => html! {
             <Dialog id="withheld" title="Edit lesson" {on_close}>{ withheld::section(session, dispatch, open_editor) }</Dialog>
         },
         // For any other lesson, this has only the script up to the open step.
-        Open::Text if is_withheld(session) && session.document.custom_lesson().is_some() => html! {
-            <Dialog id="withheld" title="Script" {on_close}>{ withheld::section(session, dispatch, |_| {}) }</Dialog>
-        },
-        Open::Text | Open::Lesson | Open::Markdown => {
+        DialogKind::Text if is_withheld(session) && session.document.custom_lesson().is_some() => {
+            html! {
+                <Dialog id="withheld" title="Script" {on_close}>{ withheld::section(session, dispatch, |_| {}) }</Dialog>
+            }
+        }
+        DialogKind::Text | DialogKind::Lesson | DialogKind::Markdown => {
             let preview = Callback::from(|text: String| html! { <Preview {text} /> });
             html! { <RunText script={source(session, &open)} {preview} {on_close} /> }
         }
-        Open::HandIn => html! {
+        DialogKind::HandIn => html! {
             if let Some(study) = session.document.study().cloned() { <HandInDialog {study} {on_close} /> }
         },
-        Open::Help => html! { <Help {on_close} /> },
-        Open::Conflict(proposal) => html! { <ConflictDialog {proposal} {on_close} /> },
-        Open::NewCluster => html! { <NewClusterDialog {on_close} /> },
-        Open::ResetProgress => reset_progress_dialog(dispatch, on_close),
-        Open::FullValue(text) => html! { <FullValue {text} {on_close} /> },
-        Open::OtherNodes => {
+        DialogKind::Help => html! { <Help {on_close} /> },
+        DialogKind::Conflict(proposal) => html! { <ConflictDialog {proposal} {on_close} /> },
+        DialogKind::NewCluster => html! { <NewClusterDialog {on_close} /> },
+        DialogKind::ResetProgress => reset_progress_dialog(dispatch, on_close),
+        DialogKind::FullValue(text) => html! { <FullValue {text} {on_close} /> },
+        DialogKind::OtherNodes => {
             let list = dispatch.other_nodes();
             html! { <Dialog id="other-nodes" title="Other nodes" {on_close}>{ list }</Dialog> }
         }
@@ -129,13 +126,13 @@ fn share(
 }
 
 /// The text that an editor begins with.
-fn source(session: &Session, editor: &Open) -> String {
+fn source(session: &Session, editor: &DialogKind) -> String {
     let document = &session.document;
     let template =
         || dynamo_lessons::source(&dynamo_lessons::syllabus().first()?.lessons.first()?.name);
     let lesson = match editor {
-        Open::Markdown => return session.document.markdown(),
-        Open::Lesson => document.study().and_then(|it| it.source()).or(template()),
+        DialogKind::Markdown => return session.document.markdown(),
+        DialogKind::Lesson => document.study().and_then(|it| it.source()).or(template()),
         _ => document.custom_lesson().and_then(|it| it.source()),
     };
     lesson.map_or_else(|| document.run.get().script().to_string(), String::from)

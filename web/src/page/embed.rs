@@ -43,7 +43,7 @@ use crate::stage::replay;
 use crate::state::store::{Dispatch, use_dispatch};
 use crate::state::surface::{Surface, use_surface};
 use crate::timeline::bar::TimeBar;
-use dynamo_session::store::dialogs::Open;
+use dynamo_session::overlays::DialogKind;
 
 /// What the frame shows.
 #[derive(Clone, PartialEq, Properties)]
@@ -54,13 +54,11 @@ pub(crate) struct EmbedProps {
     pub pictured: Rc<Session>,
     /// The run in that state.
     pub shown: Shown,
-    /// The open dialog.
-    pub open: Option<Open>,
 }
 
 /// Title, text of a lesson, stage, controls.
 #[component]
-pub(crate) fn Embed(EmbedProps { session, pictured, shown, open }: &EmbedProps) -> Html {
+pub(crate) fn Embed(EmbedProps { session, pictured, shown }: &EmbedProps) -> Html {
     let dispatch = &use_dispatch();
     let surface = use_surface(session);
     let theme = use_theme();
@@ -74,7 +72,8 @@ pub(crate) fn Embed(EmbedProps { session, pictured, shown, open }: &EmbedProps) 
     let centre = figure::use_autoplay(remote);
     use_stage_in_view(session);
     let credit = use_grading(session);
-    let on_open = use_callback(dispatch.clone(), |what: Open, dispatch| dispatch.open_dialog(what));
+    let on_open =
+        use_callback(dispatch.clone(), |what: DialogKind, dispatch| dispatch.open_dialog(what));
 
     let space = use_space(&stage);
     let is_more_open = actions::use_more(session, shown, space.width);
@@ -112,7 +111,7 @@ pub(crate) fn Embed(EmbedProps { session, pictured, shown, open }: &EmbedProps) 
         time: html! {
             if surface.time_bar && !wanted.is_text_only { <TimeBar session={session.clone()} {surface} chart_end={shown.chart().map(|report| report.end)} /> }
         },
-        overlays: html! { <>{ dialog(session, shown, open.clone(), dispatch) }{ centre }</> },
+        overlays: html! { <>{ dialog(session, shown, dispatch) }{ centre }</> },
         ..Parts::default()
     };
     shell(&regions, parts, class(surface, layout), node)

@@ -26,18 +26,16 @@ use crate::state::store::use_dispatch;
 use crate::state::surface::use_surface;
 use crate::timeline::bar::TimeBar;
 use crate::timeline::health::HealthPanel;
-use dynamo_session::store::dialogs::Open;
 
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct PageProps {
     pub session: Rc<Session>,
     pub shown: Shown,
-    pub open: Option<Open>,
 }
 
 /// The header, the text or the controls, the ring, the time bar, and whatever was opened.
 #[component]
-pub(crate) fn Page(PageProps { session, shown, open }: &PageProps) -> Html {
+pub(crate) fn Page(PageProps { session, shown }: &PageProps) -> Html {
     let dispatch = &use_dispatch();
     let surface = use_surface(session);
     let theme = theme::use_theme();
@@ -75,7 +73,7 @@ pub(crate) fn Page(PageProps { session, shown, open }: &PageProps) -> Html {
             <>
                 { drawing.footer() }
                 if is_file_held_over { <p class="drop-here">{ "Drop the file to open its run" }</p> }
-                { dialog(session, shown, open.clone(), dispatch) }
+                { dialog(session, shown, dispatch) }
             </>
         },
         ..Parts::default()

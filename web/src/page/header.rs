@@ -11,7 +11,7 @@ use crate::kit::tag;
 use crate::panels::modes::Modes;
 use crate::platform::{progress, skip};
 use crate::state::store::use_dispatch;
-use dynamo_session::store::dialogs::Open;
+use dynamo_session::overlays::DialogKind;
 
 pub(crate) const FREE_PLAY: &str = "Free play";
 
@@ -39,7 +39,7 @@ pub(crate) struct HeaderProps {
     /// Where the skip links lead.
     pub skips: Vec<skip::Target>,
     /// Opens a dialog.
-    pub on_open: Callback<Open>,
+    pub on_open: Callback<DialogKind>,
 }
 
 /// Closes the open tool, and returns to the user's own run.
@@ -113,7 +113,7 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
                 <button type="button" class="nav-item is-wide" aria-current={(current_tool.is_none() && *is_tour).then_some("page")} onclick={dispatch.callback::<MouseEvent>(Touring::Return)}>{ "Tour" }</button>
                 <button type="button" class="nav-item is-wide" aria-current={(current_tool.is_none() && *is_own).then_some("page")} onclick={free_play}>{ FREE_PLAY }</button>
                 { opener("Lessons".into(), Tool::Lessons) }
-                { tag::button(share_class, "Share", on_open.reform(|_: MouseEvent| Open::Share)) }
+                { tag::button(share_class, "Share", on_open.reform(|_: MouseEvent| DialogKind::Share)) }
                 { opener(tools, Tool::All) }
             </nav>
         </header>

@@ -19,7 +19,7 @@ use crate::platform::{presentation, shortcuts};
 use crate::state::store::Dispatch;
 use crate::state::surface::Surface;
 use crate::timeline::transport::present;
-use dynamo_session::store::dialogs::Open;
+use dynamo_session::overlays::DialogKind;
 
 /// The controls that keep only Space.
 const KEEPS_SPACE: &str = "button:not([aria-disabled]), a, summary, label";
@@ -189,7 +189,7 @@ pub(crate) fn use_keys(dispatch: &Dispatch, form: Form) {
                 event.prevent_default();
                 element.set_scroll_top(element.scroll_top() + distance);
             }
-            Some(Asked::Help) => dispatch.open_dialog(Open::Help),
+            Some(Asked::Help) => dispatch.open_dialog(DialogKind::Help),
             Some(Asked::Present(true)) => present(&dispatch),
             Some(Asked::Present(false)) => presentation::set(false),
             None => {}

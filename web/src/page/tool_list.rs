@@ -15,7 +15,7 @@ use crate::platform::theme::Theme;
 use crate::state::store::use_dispatch;
 use crate::state::surface::Surface;
 use crate::timeline::transport::present;
-use dynamo_session::store::dialogs::Open;
+use dynamo_session::overlays::DialogKind;
 
 /// The width from which `main.css` gives the header all of its entries.
 const FULL_HEADER: &str = "(width >= 62rem)";
@@ -30,7 +30,7 @@ pub(crate) struct ToolListProps {
     /// The selected theme.
     pub theme: UseStateHandle<Theme>,
     /// Opens a dialog.
-    pub on_open: Callback<Open>,
+    pub on_open: Callback<DialogKind>,
 }
 
 /// The tools in three groups, and the theme.
@@ -40,7 +40,7 @@ pub(crate) fn ToolList(props: &ToolListProps) -> Html {
     let dispatch = use_dispatch();
     let tool =
         |tool: Tool| (tool.name(), dispatch.callback::<MouseEvent>(Select::Tool(Some(tool))));
-    let dialog = |name, what: Open| (name, on_open.reform(move |_: MouseEvent| what.clone()));
+    let dialog = |name, what: DialogKind| (name, on_open.reform(move |_: MouseEvent| what.clone()));
     let session = dispatch.session();
     let surface = Surface::of(&session);
     let changing = [Tool::Faults, Tool::Settings].map(tool).to_vec();
@@ -49,11 +49,11 @@ pub(crate) fn ToolList(props: &ToolListProps) -> Html {
     if *has_branches {
         inspecting.push(tool(Tool::Branches));
     }
-    let mut files = vec![dialog("Script and files", Open::Text)];
+    let mut files = vec![dialog("Script and files", DialogKind::Text)];
     if surface.stores {
         files.push(tool(Tool::Work));
     }
-    files.push(dialog("Help and shortcuts", Open::Help));
+    files.push(dialog("Help and shortcuts", DialogKind::Help));
     let groups =
         [("Change the cluster", changing), ("Inspect", inspecting), ("Files and help", files)];
     // A narrow header has room only for Lessons, and an embed has no header.
@@ -67,7 +67,7 @@ pub(crate) fn ToolList(props: &ToolListProps) -> Html {
         } else {
             tool(Tool::Lessons)
         });
-        overflow.push(dialog("Share", Open::Share));
+        overflow.push(dialog("Share", DialogKind::Share));
         let dispatch = dispatch.clone();
         overflow.push(("Present", Callback::from(move |_| present(&dispatch))));
     }

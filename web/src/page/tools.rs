@@ -25,7 +25,7 @@ use crate::state::surface::Surface;
 use crate::timeline::branches::branches;
 use crate::timeline::list::StepList;
 use crate::timeline::tools::time_tools;
-use dynamo_session::store::dialogs::Open;
+use dynamo_session::overlays::DialogKind;
 
 /// The ID of the element that holds the open tool.
 const PANEL: &str = "tool-panel";
@@ -67,7 +67,7 @@ pub(crate) struct ToolsProps {
     /// The colours that were chosen.
     pub theme: UseStateHandle<Theme>,
     /// Opens a dialog.
-    pub on_open: Callback<Open>,
+    pub on_open: Callback<DialogKind>,
 }
 
 /// The open tool with its name; others that were opened wait behind it.
@@ -133,7 +133,7 @@ struct KeptProps {
     is_open: bool,
     shown: Shown,
     now: Now,
-    on_open: Callback<Open>,
+    on_open: Callback<DialogKind>,
 }
 
 impl PartialEq for KeptProps {
@@ -160,9 +160,11 @@ fn Kept(props: &KeptProps) -> Html {
             )
         }
         Tool::Checks => html! { <findings::Checks {shown} /> },
-        Tool::Lessons => html! { <Lessons on_edit={props.on_open.reform(|_| Open::Lesson)} /> },
+        Tool::Lessons => {
+            html! { <Lessons on_edit={props.on_open.reform(|_| DialogKind::Lesson)} /> }
+        }
         Tool::Practice => {
-            html! { <PracticeForm on_share={props.on_open.reform(|()| Open::Share)} /> }
+            html! { <PracticeForm on_share={props.on_open.reform(|()| DialogKind::Share)} /> }
         }
         Tool::Glossary => html! { <Glossary /> },
         Tool::Work if props.is_open => {
@@ -170,8 +172,8 @@ fn Kept(props: &KeptProps) -> Html {
         }
         Tool::Steps => {
             let current = shown.run.index().steps.current(props.now.playhead);
-            let on = |what: Open| props.on_open.reform(move |_| what.clone());
-            html! { <StepList tree={shown.tree} run={shown.run} focus={shown.focus} {current} on_markdown={on(Open::Markdown)} on_share={on(Open::Share)} /> }
+            let on = |what: DialogKind| props.on_open.reform(move |_| what.clone());
+            html! { <StepList tree={shown.tree} run={shown.run} focus={shown.focus} {current} on_markdown={on(DialogKind::Markdown)} on_share={on(DialogKind::Share)} /> }
         }
         Tool::All | Tool::Work => html! {},
         Tool::Branches => {

@@ -9,7 +9,10 @@ pub(crate) mod submission;
 mod target;
 mod value;
 
-use dynamo_session::commands::forms::{OperationForm, Verb};
+use std::rc::Rc;
+
+use dynamo_session::commands::forms::Verb;
+use dynamo_session::request_form::RequestForm;
 use dynamo_session::selection::topic::Topic;
 use dynamo_session::shown::Shown;
 use options::{Options, node_labels};
@@ -31,6 +34,8 @@ use crate::state::store::{Dispatch, use_dispatch};
 pub(crate) struct WriteProps {
     /// The run at the current moment.
     pub shown: Shown,
+    /// What the user has entered.
+    pub form: Rc<RequestForm>,
     /// What follows the answer under More.
     #[prop_or_default]
     pub children: Html,
@@ -89,7 +94,7 @@ pub(crate) fn Write(props: &WriteProps) -> Html {
         None if props.can_fold => &is_unfolded,
         None => &shows_fields,
     };
-    let state = use_request(&props.shown, turn, reveal.setter());
+    let state = use_request(&props.shown, turn, &props.form, reveal.setter());
     // "Copy to form" shows where the value has gone.
     let on_edit = use_callback(
         (state.on_edit.clone(), shows_fields.setter()),
@@ -103,7 +108,7 @@ pub(crate) fn Write(props: &WriteProps) -> Html {
     let merge = if state.needs_read {
         None
     } else {
-        merge::offer(&props.shown, dispatch, *state.client, state.client.setter().to_callback())
+        merge::offer(&props.shown, dispatch, state.client, state.on_client.clone())
     };
     let is_folded = props.can_fold && !*is_unfolded;
     // With `:has()` in their place, every new result would restyle the whole form.
@@ -148,7 +153,7 @@ impl Drawing<'_> {
         let pieces = if self.is_folded { Piece::FOLDED } else { Piece::ALL };
         html! {
             <>
-                if self.props.can_fold { { fold_heading(&self.state.form.key, is_unfolded) } } else { <h2>{ "Request" }</h2> }
+                if self.props.can_fold { { fold_heading(&self.state.key, is_unfolded) } } else { <h2>{ "Request" }</h2> }
                 { self.form(pieces.to_vec(), self.options()) }
                 { self.props.faults.clone().unwrap_or_default() }
                 if self.props.has_quorum_button() { { quorum_button(self.turn.view.quorum(), shows_fields) } }
@@ -259,10 +264,10 @@ impl Drawing<'_> {
     }
 
     fn options(&self) -> Html {
-        let RequestState { form, errors, had_wrong_option, .. } = self.state;
+        let RequestState { options, errors, had_wrong_option, .. } = self.state;
         let view = &self.turn.view;
         html! {
-            <Options is_open={*had_wrong_option} quorum={view.quorum()} nodes={node_labels(view)} form={form.clone()} errors={errors.clone()} />
+            <Options is_open={*had_wrong_option} quorum={view.quorum()} nodes={node_labels(view)} options={options.clone()} errors={errors.clone()} />
         }
     }
 }
@@ -277,16 +282,5 @@ fn fold_heading(key: &str, is_unfolded: UseStateHandle<bool>) -> Html {
                 { if is_open { "Fold" } else { "Change" } }
             </button>
         </div>
-    }
-}
-
-type FormState = UseStateHandle<OperationForm>;
-
-fn change(form: &FormState, change: fn(&mut OperationForm, String)) -> impl Fn(String) + 'static {
-    let form = form.clone();
-    move |text| {
-        let mut next = (*form).clone();
-        change(&mut next, text);
-        form.set(next);
     }
 }

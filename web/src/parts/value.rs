@@ -15,7 +15,7 @@ use crate::kit::text::value;
 use crate::platform::clipboard;
 use crate::state::store::use_dispatch;
 use crate::words::NOT_COPIED;
-use dynamo_session::store::dialogs::Open;
+use dynamo_session::overlays::DialogKind;
 
 /// The number of characters that are shown in place.
 const SHORT: usize = 48;
@@ -100,7 +100,7 @@ fn ShowAll(ShowAllProps { text, is_icon }: &ShowAllProps) -> Html {
     let dispatch = use_dispatch();
     let text = text.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
-        dispatch.open_dialog(Open::FullValue(text.as_str().into()))
+        dispatch.open_dialog(DialogKind::FullValue(text.as_str().into()))
     });
     let name = "Show all";
     html! {

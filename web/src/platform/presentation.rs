@@ -47,7 +47,7 @@ pub(crate) fn set(on: bool) {
     set_layout(on);
     // Not every time bar has Present.
     if on || !focus_first(".present") {
-        focus_first(".transport [title='Next step']");
+        focus_first(".transport .next-step");
     }
     if on && document().fullscreen_enabled() {
         // web-sys drops the promise, whose rejection would be an error in the console.

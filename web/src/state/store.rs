@@ -7,9 +7,10 @@ use std::rc::Rc;
 use dynamo_session::address::history::{History, Window};
 use dynamo_session::host::queue::Queue;
 use dynamo_session::notices::Notice;
+use dynamo_session::overlays::{DialogChange, DialogKind};
 use dynamo_session::session::{Action, Select, Session};
 use dynamo_session::storage::workspace::Workspace;
-use dynamo_session::store::dialogs::{DialogChange, Dialogs, Open};
+use dynamo_session::store::dialog_drafts::DialogDrafts;
 use dynamo_session::store::{Due, Message, QueueStep, Reply, Store};
 use gloo_timers::callback::{Interval, Timeout};
 use wasm_bindgen::prelude::*;
@@ -49,7 +50,6 @@ struct Connection {
 #[derive(Clone)]
 struct View {
     session: Rc<Session>,
-    dialog: Option<Open>,
     is_waiting: bool,
     /// The notice of long work, once that has gone on for a while.
     progress: Option<Notice>,
@@ -58,7 +58,6 @@ struct View {
 impl PartialEq for View {
     fn eq(&self, other: &Self) -> bool {
         Rc::ptr_eq(&self.session, &other.session)
-            && self.dialog == other.dialog
             && self.is_waiting == other.is_waiting
             && self.progress == other.progress
     }
@@ -81,7 +80,7 @@ impl Dispatch {
         let session = store.session().clone();
         Dispatch(Rc::new(Connection {
             store: store.into(),
-            view: View { session, dialog: None, is_waiting: false, progress: None }.into(),
+            view: View { session, is_waiting: false, progress: None }.into(),
             command: Rc::default(),
             worker: RefCell::default(),
             progress_timer: RefCell::default(),
@@ -137,24 +136,24 @@ impl Dispatch {
     }
 
     /// Opens a dialog, in place of any other.
-    pub(crate) fn open_dialog(&self, dialog: Open) {
-        self.send(DialogChange::Open(dialog));
+    pub(crate) fn open_dialog(&self, dialog: DialogKind) {
+        self.dispatch(DialogChange::Open(dialog));
     }
 
     /// Opens the dialog "Other nodes" with this list.
     pub(crate) fn open_other_nodes(&self, list: Html) {
         *self.0.other_nodes.borrow_mut() = list;
-        self.open_dialog(Open::OtherNodes);
+        self.open_dialog(DialogKind::OtherNodes);
     }
 
-    /// That list.
+    /// The list that the dialog "Other nodes" shows.
     pub(crate) fn other_nodes(&self) -> Html {
         self.0.other_nodes.borrow().clone()
     }
 
     /// Closes the open dialog.
     pub(crate) fn close_dialog(&self) {
-        self.send(DialogChange::Close);
+        self.dispatch(DialogChange::Close);
     }
 
     /// Follows the browser to the entry that it has come to.
@@ -194,9 +193,9 @@ impl Dispatch {
         Ref::map(self.0.store.borrow(), Store::workspace)
     }
 
-    /// The dialogs. Drop the borrow before sending a message.
-    pub(crate) fn dialogs(&self) -> Ref<'_, Dialogs> {
-        Ref::map(self.0.store.borrow(), Store::dialogs)
+    /// What was typed into dialogs. Drop the borrow before sending a message.
+    pub(crate) fn dialog_drafts(&self) -> Ref<'_, DialogDrafts> {
+        Ref::map(self.0.store.borrow(), Store::dialog_drafts)
     }
 
     /// The waiting command, for the controls.
@@ -219,7 +218,6 @@ impl Dispatch {
         let shown_progress = self.0.view.borrow().progress.clone();
         let view = View {
             session: store.session().clone(),
-            dialog: store.dialogs().current(),
             is_waiting: store.is_waiting(),
             progress: shown_progress.filter(|_| has_progress),
         };

@@ -34,8 +34,11 @@ pub(crate) fn TransportButtons(props: &TransportButtonsProps) -> Html {
             let action = if presentation::is_on() { Transport::Page } else { Transport::Advance };
             dispatch.dispatch(action(way));
         };
+        // Present moves the focus to the button with this class.
+        let class =
+            classes!("button", "is-icon", "is-quiet", (way == Way::Forward).then_some("next-step"));
         for_command(html! {
-            <button type="button" class="button is-icon is-quiet" aria-label={name} title={name} {onclick}>{ icon_html(icon) }</button>
+            <button type="button" {class} aria-label={name} title={name} {onclick}>{ icon_html(icon) }</button>
         })
     };
     let presenter = dispatch.clone();

@@ -71,10 +71,9 @@ impl Entries {
     }
 
     /// Notes the layers after a change of the page. True if there is something to write.
-    pub fn follow(&mut self, before: &Session, session: &Session, has_dialog: bool) -> bool {
+    pub fn follow(&mut self, before: &Session, session: &Session) -> bool {
         let is_led_by_browser = std::mem::take(&mut self.is_led_by_browser);
-        let mut open = session.layers();
-        open.extend(has_dialog.then_some(Layer::Dialog));
+        let open = session.layers();
 
         // Browsers limit the rate of writes, so playback writes only when it shows or hides a layer.
         let is_settled = !is_led_by_browser && self.is_written() && open == self.open;
@@ -196,12 +195,8 @@ impl Entries {
         let layers = &mut self.wanted.layers;
         if entry.depth() <= layers.len() {
             let closed = layers.split_off(entry.depth());
-            return closed.iter().rfold(session.clone(), |next, layer| {
-                match next.closing(*layer) {
-                    Some(close) => next.reduce(close),
-                    None => next,
-                }
-            });
+            let close = |next: Session, layer: &Layer| next.reduce(next.closing(*layer));
+            return closed.iter().rfold(session.clone(), close);
         }
         let mut opened = entry.layers[layers.len()..].to_vec();
         opened.retain(|layer| !layers.contains(layer));

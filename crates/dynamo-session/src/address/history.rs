@@ -10,6 +10,7 @@ use visits::{OWN_RUN, Visits, run_of, section_of};
 use super::entries::{Browser, Entries, HistoryEntry, Place, returned_to};
 use super::location::Location;
 use crate::document::route::Route;
+use crate::overlays::DialogChange;
 use crate::session::{Action, Navigate, Select, Session};
 
 /// The window whose history it is.
@@ -31,12 +32,6 @@ enum Arrival {
     SamePlace,
     /// Another place, whose address stays.
     OtherPlace,
-}
-
-/// What the page shows there.
-pub(crate) struct Destination {
-    pub session: Session,
-    pub has_dialog: bool,
 }
 
 /// Keeps a window's address and entries in step with the page.
@@ -88,7 +83,7 @@ impl<W: Window> History<W> {
     }
 
     /// Makes the address and the entries agree with what the page shows.
-    pub fn follow(&mut self, session: &Rc<Session>, has_dialog: bool) {
+    pub fn follow(&mut self, session: &Rc<Session>) {
         let before = std::mem::replace(&mut self.shown, session.clone());
         let arrival = self.arrival.take();
         let mut must_write = arrival.is_some();
@@ -108,7 +103,7 @@ impl<W: Window> History<W> {
             let place = self.new_place(session);
             self.entries.move_to(place);
         }
-        must_write |= self.entries.follow(&before, session, has_dialog);
+        must_write |= self.entries.follow(&before, session);
         if must_write {
             self.entries.write(&mut self.window);
         }
@@ -137,8 +132,8 @@ impl<W: Window> History<W> {
         self.window.has_own_history() && self.window.entry().is_some_and(is_beneath)
     }
 
-    /// Follows the user's Back, Forward or link.
-    pub(crate) fn arrive(&mut self, session: &Session) -> Destination {
+    /// Follows the user's Back, Forward or link, and returns what the page shows there.
+    pub(crate) fn arrive(&mut self, session: &Session) -> Session {
         let entry = self.window.entry();
         if let Some(entry) = &entry
             && entry.place.is_same(self.entries.place())
@@ -147,7 +142,12 @@ impl<W: Window> History<W> {
             // An arrival at another place that has not been rendered yet still counts.
             self.arrival.get_or_insert(Arrival::SamePlace);
             let session = self.entries.travel(session, entry);
-            return Destination { session, has_dialog: self.entries.has_dialog() };
+            let has_dialog = self.entries.has_dialog();
+            return session.reduce(if has_dialog {
+                DialogChange::Reopen
+            } else {
+                DialogChange::Close
+            });
         }
 
         self.arrival = Some(Arrival::OtherPlace);
@@ -155,7 +155,7 @@ impl<W: Window> History<W> {
         let entry = refreshed(entry, self.new_place(&opened));
         let session = returned_to(&opened, &entry);
         self.entries = Entries::at(entry);
-        Destination { session, has_dialog: false }
+        session.reduce(DialogChange::Close)
     }
 
     /// The run and the section of another place. A link that was just followed has no entry yet.

@@ -24,11 +24,18 @@ pub struct OperationForm {
     pub key: String,
     /// The value.
     pub value: String,
+    /// The fields under "More options".
+    pub options: RequestOptions,
+}
+
+/// The options of an operation, as typed.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct RequestOptions {
     /// The node to ask; empty for any.
     pub via: String,
-    /// R of a get; empty for that of the settings.
+    /// R of a get; empty for the cluster's setting.
     pub r: String,
-    /// W of a put; empty for that of the settings.
+    /// W of a put; empty for the cluster's setting.
     pub w: String,
     /// Whether a put is sent without the context that the client holds.
     pub forgets: bool,
@@ -45,25 +52,27 @@ pub enum Verb {
     Delete,
 }
 
-/// What the user has chosen for puts under "More options".
+/// The options that the put of a merge takes from the request form.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct PutOptions {
-    /// The node that receives them.
+    /// The node that receives the put.
     pub via: Option<NodeId>,
-    /// Their own W.
+    /// The put's own W.
     pub needed: Option<u8>,
     /// What is wrong with the W that was typed.
     pub error: Option<String>,
 }
 
-impl OperationForm {
-    /// Its options for a put to `n` replicas.
-    pub fn put_options(&self, n: u8) -> PutOptions {
+impl RequestOptions {
+    /// The options for the put of a merge to `n` replicas.
+    pub(crate) fn for_merge(&self, n: u8) -> PutOptions {
         let mut error = None;
         let needed = keep(quorum_number("W", &self.w, n), &mut error).flatten();
         PutOptions { via: node(&self.via), needed, error }
     }
+}
 
+impl OperationForm {
     /// The request, or the errors in the fields that it uses.
     pub fn operation(
         &self,
@@ -81,20 +90,20 @@ impl OperationForm {
             Verb::Get | Verb::Delete => None,
         };
         let (letter, number) = match verb {
-            Verb::Get => ("R", &self.r),
-            Verb::Put | Verb::Delete => ("W", &self.w),
+            Verb::Get => ("R", &self.options.r),
+            Verb::Put | Verb::Delete => ("W", &self.options.w),
         };
         let needed = keep(quorum_number(letter, number, n), &mut errors.needed).flatten();
         let Some(key) = key else { return Err(errors) };
         if errors != OperationErrors::default() {
             return Err(errors);
         }
-        let context = if self.forgets { ContextChoice::None } else { ContextChoice::Held };
+        let context = if self.options.forgets { ContextChoice::None } else { ContextChoice::Held };
         let kind = match verb {
             Verb::Get => OperationKind::Get { not_found: None },
             Verb::Put | Verb::Delete => OperationKind::Put { value, context },
         };
-        let via = node(&self.via);
+        let via = node(&self.options.via);
         let strictness = None;
         Ok(OperationCommand { request, kind, key, via, needed, strictness })
     }
@@ -236,7 +245,15 @@ mod tests {
 
     #[test]
     fn what_is_typed_becomes_the_line_that_a_script_would_have() {
-        let put = OperationForm { via: "n2".into(), w: " 3 ".into(), forgets: true, ..form() };
+        let put = OperationForm {
+            options: RequestOptions {
+                via: "n2".into(),
+                w: " 3 ".into(),
+                forgets: true,
+                ..RequestOptions::default()
+            },
+            ..form()
+        };
         let line = "c1.4 put cart \"milk\" via n2 context none w=3";
         assert_eq!(command(put, Verb::Put).as_deref(), Ok(line));
         assert_eq!(command(form(), Verb::Get).as_deref(), Ok("c1.4 get cart"));
@@ -255,7 +272,7 @@ mod tests {
         let wrong = OperationForm {
             key: String::new(),
             value: "x".repeat(5000),
-            w: "4".into(),
+            options: RequestOptions { w: "4".into(), ..RequestOptions::default() },
             ..OperationForm::default()
         };
         let errors = command(wrong, Verb::Put).unwrap_err();

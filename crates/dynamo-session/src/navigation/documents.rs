@@ -58,6 +58,7 @@ impl Navigation {
         playback.set_playing(playback.player.stop().is_some());
         playback.change_screen(|overlays, selection| {
             selection.pick = None;
+            selection.client = None;
             selection.lit = None;
             selection.cutting = false;
             overlays.drop_why();

@@ -23,6 +23,7 @@ impl Navigation {
         self.visits += 1;
         let is_staged = activity.staging().is_some();
         self.open_in_place(playback, saved, activity);
+        playback.change_selection(|selection| selection.client = None);
         // Other views stay open beside the ring. This one would hide what the run is about.
         if !is_staged && playback.selection.topic() == Topic::Merkle {
             playback.change_selection(|selection| selection.view = None);
@@ -41,7 +42,7 @@ impl Navigation {
         let mut opening =
             Selection::opening(&tree.script(shown), bookmark.unwrap_or_default(), mode);
         playback.change_screen(|overlays, selection| {
-            opening.keep_view(selection);
+            opening.continue_from(selection);
             *selection = opening;
             *overlays = overlays.kept_for_other_document();
         });

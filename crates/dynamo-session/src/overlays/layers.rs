@@ -95,7 +95,7 @@ impl Overlays {
             Layer::Inspector => self.has_inspector(selection),
             Layer::Why => self.why.is_some(),
             Layer::Replay => self.replay.is_some(),
-            Layer::Dialog => false,
+            Layer::Dialog => self.dialog().is_some(),
         }
     }
 
@@ -108,7 +108,7 @@ impl Overlays {
     ) -> Vec<Layer> {
         // A gallery is a place of its own, which hides the layers of the run.
         if self.tool.is_some_and(Tool::is_full_width) {
-            return Vec::new();
+            return Vec::from_iter(self.dialog().map(|_| Layer::Dialog));
         }
         let is_open = |layer: &Layer| self.is_open(*layer, selection, document, now);
         Layer::VARIANTS.iter().copied().filter(is_open).collect()

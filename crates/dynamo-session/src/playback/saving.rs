@@ -56,7 +56,7 @@ impl Playback {
             // While a run loads, its playhead waits at the start.
             position: self.awaited_moment().map_or_else(|| self.player.position(), Position::from),
             selection: self.selection.clone(),
-            overlays: self.overlays.without_runs(),
+            overlays: self.overlays.for_snapshot(),
         }
     }
 
@@ -65,7 +65,7 @@ impl Playback {
         let document = snapshot.document.restore(&self.document);
         self.set_document(document, Player::at(snapshot.position.clone()));
         self.parts.selection = snapshot.selection.clone();
-        self.parts.overlays = Rc::new(snapshot.overlays.clone());
+        self.overlays_mut().restore(&snapshot.overlays);
         if self.player.stop().is_some() && !self.document.run.is_unloaded(self.playhead()) {
             self.begin_showing_action();
         }

@@ -35,8 +35,9 @@ impl Selection {
         }
     }
 
-    /// Keeps the view of the run that was open before, if it suits the mode.
-    pub(crate) fn keep_view(&mut self, before: &Selection) {
+    /// Keeps the client of the run that was open before, and its view if that suits the mode.
+    pub(crate) fn continue_from(&mut self, before: &Selection) {
+        self.client = before.client;
         self.view = before.view.filter(|view| view.mode(self.mode) == self.mode);
     }
 }

@@ -12,7 +12,8 @@ use crate::course::results::Results;
 use crate::course::study::Reader;
 use crate::input::{branching, replaying};
 use crate::notices::Unstored;
-use crate::overlays::Layers;
+use crate::overlays::{DialogChange, Layers};
+use crate::request_form::FormChange;
 use crate::status::Remedy;
 use crate::teaching::attempt;
 use crate::trace::order::Way;
@@ -43,6 +44,8 @@ pub enum Action {
     Jump(Jump),
     Hosting(Hosting),
     Stored(Stored),
+    Dialog(DialogChange),
+    Form(FormChange),
     /// Opens layers again, and goes to a moment if there is one.
     Reopen(Box<Layers>, Option<Moment>),
     Undo,
@@ -76,6 +79,18 @@ from_subjects!(
     Navigate, Transport, Clock, Select, Explain, Branching, Replaying, Touring, Presenting, Author,
     Jump, Hosting, Stored
 );
+
+impl From<DialogChange> for Action {
+    fn from(change: DialogChange) -> Action {
+        Action::Dialog(change)
+    }
+}
+
+impl From<FormChange> for Action {
+    fn from(change: FormChange) -> Action {
+        Action::Form(change)
+    }
+}
 
 /// What an action ends before it applies. Each variant includes those above it.
 #[derive(Clone, Copy, PartialEq, PartialOrd)]
@@ -119,7 +134,12 @@ impl Action {
     pub(super) fn is_control(&self) -> bool {
         !matches!(
             self,
-            Action::Author(_) | Action::Jump(_) | Action::Hosting(_) | Action::Stored(_)
+            Action::Author(_)
+                | Action::Jump(_)
+                | Action::Hosting(_)
+                | Action::Stored(_)
+                | Action::Dialog(_)
+                | Action::Form(_)
         )
     }
 
@@ -143,7 +163,9 @@ impl Action {
     pub(super) fn interrupts(&self) -> Interrupts {
         use Action::*;
         match self {
-            Clock(_) | DismissNotice(_) | Merge(super::Merge::Options(_)) => Interrupts::Nothing,
+            Clock(_) | DismissNotice(_) | Dialog(_) | Form(_) => Interrupts::Nothing,
+            // The request form sends this by itself as it follows the run.
+            Select(super::Select::Client(_)) => Interrupts::Nothing,
             Author(action) => action.interrupts(),
             Hosting(action) => action.interrupts(),
             Stored(action) => action.interrupts(),
@@ -162,7 +184,7 @@ impl Session {
     /// Hands an action to its owner.
     pub(super) fn apply(&mut self, action: Action) -> Result<(), Refusal> {
         let offers = self.offers();
-        let Session { playback, navigation, teaching, tour, put_options, .. } = self;
+        let Session { playback, navigation, teaching, tour, form, .. } = self;
         match action {
             Action::Now(input) => self.give_now(input)?,
             Action::InTurn(input) => self.give_in_turn(input)?,
@@ -174,7 +196,7 @@ impl Session {
             Action::Branching(action) => branching::apply(playback, navigation, action)?,
             Action::Replaying(action) => replaying::apply(playback, navigation, action, offers)?,
             Action::Merge(action) => self.merge(action)?,
-            Action::Touring(action) => tour.apply(playback, navigation, action, put_options)?,
+            Action::Touring(action) => tour.apply(playback, navigation, action)?,
             Action::Read(action) => {
                 attempt::take_up_step(playback);
                 teaching.read(playback, navigation, action);
@@ -184,6 +206,13 @@ impl Session {
             Action::Jump(jump) => playback.jump(jump),
             Action::Hosting(action) => self.follow_host(action)?,
             Action::Stored(action) => self.follow_storage(action)?,
+            Action::Dialog(change) => playback.overlays_mut().change_dialog(change),
+            Action::Form(change) => {
+                if matches!(change, FormChange::Clear) {
+                    playback.change_selection(|selection| selection.client = None);
+                }
+                Rc::make_mut(form).apply(change);
+            }
             Action::Reopen(layers, moment) => self.reopen(layers, moment),
             Action::Undo => self.travel(Way::Back),
             Action::Redo => self.travel(Way::Forward),

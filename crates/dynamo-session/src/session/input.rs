@@ -8,7 +8,6 @@ use dynamo_sim::script::{MessageFault, OperationCommand};
 use dynamo_sim::{Command, View, hold, reach};
 
 use super::{Session, UserInput};
-use crate::commands::forms::PutOptions;
 use crate::input::{self, merging};
 use crate::trace::preparation::check_uninterrupted;
 use crate::trace::refusal::Refusal;
@@ -25,8 +24,6 @@ pub enum Merge {
     Open(RequestId),
     /// Replaces the choices.
     Choose(Rc<Draft>),
-    /// Takes the options of the request form for the put.
-    Options(PutOptions),
     /// Puts the merged value. The choices are kept, in case the user goes back.
     Put,
     /// Closes the table and keeps the choices.
@@ -123,7 +120,7 @@ impl Session {
     pub(super) fn merge(&mut self, action: Merge) -> Result<(), Refusal> {
         match action {
             Merge::Begin(get) => {
-                merging::check_options(&self.put_options)?;
+                merging::check_options(&self.put_options())?;
                 self.offers().require_shortcuts()?;
                 if let Some(request) = merging::open_or_read(&mut self.playback, &get) {
                     self.give(UserInput::Request(get))?;
@@ -131,14 +128,14 @@ impl Session {
                 }
             }
             Merge::Open(read) => {
-                merging::check_options(&self.put_options)?;
+                merging::check_options(&self.put_options())?;
                 self.playback.go_to_turn();
                 open_merge(&mut self.playback, read);
             }
             Merge::Choose(draft) => self.playback.overlays_mut().choose_in_merge(draft),
-            Merge::Options(options) => self.put_options = options,
             Merge::Put => {
-                if let Some(put) = merging::take_put(&mut self.playback, &self.put_options)? {
+                let options = self.put_options();
+                if let Some(put) = merging::take_put(&mut self.playback, &options)? {
                     self.give(put.into())?;
                 }
             }

@@ -8,7 +8,7 @@ use dynamo_sim::Moment;
 use super::{Action, Explain, Merge, Presenting, Replaying, Select, Session, Transport};
 use crate::input::replaying;
 use crate::overlays::why::Why;
-use crate::overlays::{Layer, Layers, Panel};
+use crate::overlays::{DialogChange, Layer, Layers, Panel};
 use crate::playback::Reopening;
 use crate::tool::Tool;
 use crate::viewing::explain;
@@ -42,8 +42,8 @@ impl Session {
     }
 
     /// The action that closes a layer. What was typed into the merge stays.
-    pub(crate) fn closing(&self, layer: Layer) -> Option<Action> {
-        Some(match layer {
+    pub(crate) fn closing(&self, layer: Layer) -> Action {
+        match layer {
             Layer::Merge => Action::Merge(Merge::Close),
             Layer::Enlarged => Select::ShrinkView.into(),
             Layer::Menu | Layer::Tool => Select::Tool(None).into(),
@@ -51,8 +51,8 @@ impl Session {
             Layer::Inspector => Select::Pick(None).into(),
             Layer::Why => Select::CloseWhy.into(),
             Layer::Replay => Replaying::Close.into(),
-            Layer::Dialog => return None,
-        })
+            Layer::Dialog => DialogChange::Close.into(),
+        }
     }
 
     /// What Esc does on the copy of a slide: it closes the topmost thing that is open, and at last
@@ -64,7 +64,7 @@ impl Session {
             return Select::Close.into();
         }
         let topmost = self.layers().pop();
-        topmost.and_then(|layer| self.closing(layer)).unwrap_or(Presenting::End.into())
+        topmost.map_or(Presenting::End.into(), |layer| self.closing(layer))
     }
 
     /// What an action means while a replay is open. Most actions close it, and then apply.

@@ -7,7 +7,7 @@ use dynamo_sim::script::OperationCommand;
 use dynamo_sim::{Command, View};
 
 use super::Session;
-use crate::commands::forms::PutOptions;
+use crate::commands::forms::{PutOptions, RequestOptions};
 use crate::commands::what_if::Offer;
 use crate::course::lecture::{Deck, Presenter};
 use crate::course::results::Results;
@@ -16,6 +16,7 @@ use crate::course::study::Study;
 use crate::course::task::GradedTask;
 use crate::document::Handle;
 use crate::input::{commands, merging};
+use crate::request_form::RequestForm;
 use crate::teaching::{Offers, Presentation, Teaching};
 use crate::tour::insight::Insight;
 use crate::tour::suggestion::Suggestion;
@@ -78,9 +79,20 @@ impl Session {
         merging::put(client, key, value, &self.put_options())
     }
 
-    /// The options of the request form, while there is one.
-    pub fn put_options(&self) -> PutOptions {
-        self.put_options.clone()
+    /// What the user has entered into the request form.
+    pub fn form(&self) -> &Rc<RequestForm> {
+        &self.form
+    }
+
+    /// The options that the put of a merge takes from the request form, if the activity has that.
+    pub(super) fn put_options(&self) -> PutOptions {
+        let options = self.form.options();
+        if *options == RequestOptions::default() || !self.offers().controls {
+            return PutOptions::default();
+        }
+        let quorum =
+            self.next_turn().map_or_else(|| self.view().quorum(), |turn| turn.view().quorum());
+        options.for_merge(quorum.n())
     }
 }
 

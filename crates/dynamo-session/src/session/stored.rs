@@ -87,7 +87,7 @@ impl Stored {
 
 impl Session {
     pub(super) fn follow_storage(&mut self, action: Stored) -> Result<(), Refusal> {
-        let Session { playback, navigation, teaching, tour, .. } = self;
+        let Session { playback, navigation, teaching, tour, form, .. } = self;
         match action {
             Stored::Open { saved, is_own } => {
                 teaching.end_lecture(playback, navigation);
@@ -105,7 +105,9 @@ impl Session {
             Stored::Deleted(handle) => navigation.close_deleted(playback, handle),
             Stored::InPlaceOf(other) => {
                 playback.overlays_mut().restore_tool(other.overlays.tool());
+                playback.change_selection(|selection| selection.client = other.selection.client);
                 navigation.take_place_of(&other.navigation);
+                form.clone_from(&other.form);
             }
             Stored::ForgetUndo => navigation.forget_undo(),
             Stored::MarkAsWork => playback.document_mut().identity_mut().is_work = true,

@@ -94,7 +94,7 @@ impl Session {
 
     /// Applies Next or Back, as a presenter's clicker sends them.
     fn page(&mut self, way: Way) -> Result<(), Refusal> {
-        let Session { playback, navigation, teaching, tour, put_options, .. } = self;
+        let Session { playback, navigation, teaching, tour, .. } = self;
         if playback.overlays.why().is_some() {
             // After its last step, the explanation closes.
             if !explain::turn_why(playback, way) && way == Way::Forward {
@@ -104,7 +104,7 @@ impl Session {
         }
         match &playback.document.clone().activity {
             Activity::Lesson(study) => teaching.page(playback, navigation, study, way),
-            Activity::Chapter(..) => tour.page(playback, navigation, way, put_options)?,
+            Activity::Chapter(..) => tour.page(playback, navigation, way)?,
             _ => playback.advance(way),
         }
         Ok(())

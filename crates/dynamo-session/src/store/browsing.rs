@@ -1,8 +1,7 @@
 //! Back, Forward and links.
 
 use super::Store;
-use super::dialogs::DialogChange;
-use crate::address::history::{Destination, History, Window};
+use crate::address::history::{History, Window};
 use crate::trace::shared::without_waiting;
 
 impl Store {
@@ -17,7 +16,7 @@ impl Store {
         } else {
             self.leave();
         }
-        let Destination { session, has_dialog } = without_waiting(|| history.arrive(&self.session));
+        let session = without_waiting(|| history.arrive(&self.session));
         match &mut self.waiting {
             Some(waiting) => {
                 waiting.close_later(&self.session, &session);
@@ -25,6 +24,5 @@ impl Store {
             }
             None => self.show(session),
         }
-        self.dialogs.apply(if has_dialog { DialogChange::Reopen } else { DialogChange::Close });
     }
 }

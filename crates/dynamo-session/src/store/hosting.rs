@@ -5,6 +5,7 @@ use super::{Reply, Store};
 use crate::address::location::Location;
 use crate::host::queue::{Next, Queue, Rejection};
 use crate::host::{self, RequestResult, figure};
+use crate::request_form::FormChange;
 use crate::session::{Clock, Navigate, Session};
 use crate::shown::cover;
 
@@ -57,7 +58,8 @@ impl Store {
                 // The damage of the link was reported when the page was loaded.
                 location.fragment.ignored.clear();
                 let opening = location.asked().unwrap_or(Navigate::Reset.into());
-                self.show(location.with_options(self.session.reduce(opening)));
+                let reopened = self.session.reduce(opening).reduce(FormChange::Clear);
+                self.show(location.with_options(reopened));
             }
             HostCall::Restart(session) => self.show(*session),
             HostCall::BeginPrinting => {

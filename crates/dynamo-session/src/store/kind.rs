@@ -47,7 +47,9 @@ impl Kind {
         match action {
             Action::Select(_)
             | Action::Transport(Transport::Speed(_))
-            | Action::Merge(Merge::Options(_) | Merge::Close)
+            | Action::Dialog(_)
+            | Action::Form(_)
+            | Action::Merge(Merge::Close)
             | Action::Replaying(Replaying::Turn(_) | Replaying::Close)
             | Action::Say(_)
             | Action::Fail(_)

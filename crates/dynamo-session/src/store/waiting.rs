@@ -64,8 +64,8 @@ impl Waiting {
     pub(super) fn close_later(&mut self, before: &Session, after: &Session) {
         let still_open = after.layers();
         for layer in before.layers().into_iter().rev().filter(|it| !still_open.contains(it)) {
-            self.later.extend(match layer {
-                Layer::Inspector => Some(Select::Pick(None).into()),
+            self.later.push(match layer {
+                Layer::Inspector => Select::Pick(None).into(),
                 _ => before.closing(layer),
             });
         }

@@ -1,8 +1,8 @@
 //! Opens, changes and annotates the stored documents.
 
 use super::Store;
-use super::dialogs::{DialogChange, Open};
 use crate::files;
+use crate::overlays::{DialogChange, DialogKind};
 use crate::session::{Action, Author, Navigate, Select, Session, Stored};
 use crate::storage::homework::Note;
 use crate::trace::shared::without_waiting;
@@ -141,11 +141,8 @@ impl Store {
         let next = self.workspace.open_draft(&self.session, id);
         self.show(next);
         let is_of_steps = self.workspace.is_draft_of_steps(&self.session);
-        self.dialogs.apply(DialogChange::Open(if is_of_steps {
-            Open::Markdown
-        } else {
-            Open::Text
-        }));
+        let editor = if is_of_steps { DialogKind::Markdown } else { DialogKind::Text };
+        self.show(self.session.reduce(DialogChange::Open(editor)));
     }
 
     fn open_file(&mut self, name: &str, text: Option<String>, size: usize) {
@@ -166,7 +163,7 @@ impl Store {
         let text = self.session.document.study().and_then(|study| study.text.as_deref());
         match text.and_then(|text| self.session.with_list(text)) {
             Some(with_list) => self.show(with_list),
-            None => self.dialogs.apply(DialogChange::Open(Open::Lesson)),
+            None => self.show(self.session.reduce(DialogChange::Open(DialogKind::Lesson))),
         }
     }
 

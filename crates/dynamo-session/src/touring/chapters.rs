@@ -4,7 +4,6 @@ use dynamo_sim::Moment;
 
 use super::steps::{begin_chapter, continue_as_chapter};
 use super::{Tour, Touring, is_watching, suggestion};
-use crate::commands::forms::PutOptions;
 use crate::document::Edit;
 use crate::document::activity::Activity;
 use crate::navigation::Navigation;
@@ -14,22 +13,19 @@ use crate::trace::order::Way;
 use crate::trace::refusal::Refusal;
 
 impl Tour {
-    /// Applies a move within the tour. A step that puts a merge uses these `options`.
+    /// Applies a move within the tour.
     pub(crate) fn apply(
         &mut self,
         playback: &mut Playback,
         navigation: &mut Navigation,
         action: Touring,
-        options: &PutOptions,
     ) -> Result<(), Refusal> {
         let is_watching = is_watching(playback);
         playback.interrupt();
         match action {
             Touring::Next | Touring::Predict(_) if is_watching => skip_to_insight(playback),
-            Touring::Next => self.take_next_step(playback, navigation, None, options)?,
-            Touring::Predict(answer) => {
-                self.take_next_step(playback, navigation, Some(answer), options)?
-            }
+            Touring::Next => self.take_next_step(playback, navigation, None)?,
+            Touring::Predict(answer) => self.take_next_step(playback, navigation, Some(answer))?,
             Touring::Chapter(chapter) => begin_chapter(playback, navigation, chapter),
             Touring::LookUp(chapter) => {
                 begin_chapter(playback, navigation, chapter);
@@ -56,14 +52,13 @@ impl Tour {
         playback: &mut Playback,
         navigation: &mut Navigation,
         way: Way,
-        options: &PutOptions,
     ) -> Result<(), Refusal> {
         let has_step = playback.has_step_of_run(way);
         match way {
             Way::Forward if has_step && playback.document.activity.example().is_some() => {
                 playback.advance(way)
             }
-            Way::Forward => self.take_next_step(playback, navigation, None, options)?,
+            Way::Forward => self.take_next_step(playback, navigation, None)?,
             Way::Back if playback.overlays.merging().is_some() => {
                 _ = playback.overlays_mut().close_merge()
             }
@@ -96,11 +91,7 @@ fn skip_to_question(playback: &mut Playback, navigation: &mut Navigation, questi
         if next.question == question {
             break;
         }
-        let options = PutOptions::default();
-        if Tour::default()
-            .take_next_step(&mut ahead, &mut ahead_navigation, None, &options)
-            .is_err()
-        {
+        if Tour::default().take_next_step(&mut ahead, &mut ahead_navigation, None).is_err() {
             return;
         }
     }

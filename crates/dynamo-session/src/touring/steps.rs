@@ -40,7 +40,7 @@ pub(super) fn begin_chapter(
     // The opening step is part of the chapter, and not something to undo.
     let opening = navigation.without_undo(|navigation| {
         navigation.all_or_nothing(playback, |playback, navigation| {
-            Tour::default().take_next_step(playback, navigation, None, &PutOptions::default())
+            Tour::default().take_next_step(playback, navigation, None)
         })
     });
     if let Err(refusal) = opening {
@@ -68,7 +68,6 @@ impl Tour {
         playback: &mut Playback,
         navigation: &mut Navigation,
         answer: Option<usize>,
-        options: &PutOptions,
     ) -> Result<(), Refusal> {
         playback.skip_to_result();
         let Some(next) = suggestion(playback) else { return Ok(()) };
@@ -80,7 +79,7 @@ impl Tour {
         if !matches!(next.step, TourStep::Resume | TourStep::Advance) {
             self.forget_guess();
         }
-        take(playback, navigation, next.step, next.chapter, options)?;
+        take(playback, navigation, next.step, next.chapter)?;
         playback.set_question(next.question);
         if let Some(((prediction, answer), before)) = predicted {
             self.forget_guess();
@@ -110,7 +109,6 @@ fn take(
     navigation: &mut Navigation,
     step: TourStep,
     chapter: Chapter,
-    options: &PutOptions,
 ) -> Result<(), Refusal> {
     match step {
         TourStep::Do(stages) => give(playback, navigation, UserInput::Stages(stages))?,
@@ -127,7 +125,7 @@ fn take(
         TourStep::TimeOut => in_new_run(playback, navigation, time_out)?,
         TourStep::Timestamps => replay_with_timestamps(playback, navigation)?,
         TourStep::Merge(read) if playback.is_merging(read) => {
-            if let Some(put) = merging::take_put(playback, options)? {
+            if let Some(put) = merging::take_put(playback, &PutOptions::default())? {
                 give(playback, navigation, put.into())?;
             }
         }

@@ -105,7 +105,7 @@ impl Page {
 
     /// Writes the history, as each render does.
     pub fn render(&mut self) {
-        self.history.follow(self.store.session(), false);
+        self.history.follow(self.store.session());
         if std::mem::take(&mut self.history.window.is_going_back) {
             self.arrive();
         }

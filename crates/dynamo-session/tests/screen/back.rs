@@ -67,7 +67,7 @@ impl Page {
 
     /// Renders a session, without giving the browser its turn.
     fn render(&mut self, session: Session) {
-        if self.entries.follow(&self.session, &session, false) {
+        if self.entries.follow(&self.session, &session) {
             self.entries.write(&mut self.history);
         }
         self.session = session;

@@ -67,8 +67,8 @@ pub(crate) fn actions(
     let Situation { session, shown, surface, .. } = situation;
     if let Some(controls) = surface.chosen {
         let faults = html! { <ChosenControls shown={shown.in_turn()} {controls} /> };
-        // With the key, Reset also forgets what the reader has typed.
-        return html! { <Write key={session.document.opened} shown={shown.clone()} {row} chosen={controls} {faults} /> };
+        // With the key, Reset also clears the errors of the last press.
+        return html! { <Write key={session.document.opened} shown={shown.clone()} form={session.form().clone()} {row} chosen={controls} {faults} /> };
     }
     if surface.action_bar {
         return free_play(situation, row, dispatch);
@@ -98,7 +98,7 @@ fn free_play(situation: Situation<'_>, row: ActionRow, dispatch: &Dispatch) -> H
     };
     let place = if surface.modes { Place::More } else { Place::Column };
     html! {
-        <Write key={session.visit()} shown={shown.clone()} {row} {faults}>
+        <Write key={session.visit()} shown={shown.clone()} form={session.form().clone()} {row} {faults}>
             <Modes {topic} />
             <ModeControls shown={shown.in_turn()} {topic} {place} has_tokens={!bar.has_tokens} />
             { cluster(Part::Rest) }

@@ -25,7 +25,7 @@ use crate::panels::totals::Totals;
 use crate::state::store::Dispatch;
 use crate::state::surface::Surface;
 use crate::views::Views;
-use dynamo_session::store::dialogs::Open;
+use dynamo_session::overlays::DialogKind;
 
 /// What the parts are drawn from.
 pub(crate) struct Drawing<'a> {
@@ -39,7 +39,7 @@ pub(crate) struct Drawing<'a> {
 }
 
 impl Drawing<'_> {
-    pub(crate) fn header(&self, on_open: Callback<Open>) -> Html {
+    pub(crate) fn header(&self, on_open: Callback<DialogKind>) -> Html {
         let Drawing { session, surface, layout, dispatch, .. } = *self;
         // A compact window has no column for the switch of modes.
         let has_menu = surface.modes && !layout.is_wide() && layout.regions.is_timed();

@@ -8,7 +8,7 @@ use crate::kit::hooks::use_window_event;
 use crate::kit::tag;
 use crate::platform::progress;
 use crate::state::store::Dispatch;
-use dynamo_session::store::dialogs::Open;
+use dynamo_session::overlays::DialogKind;
 
 const ERASED: &str = "This deletes the scores, answers and finished chapters of everyone who has used this site in this browser, and cannot be undone. Your own documents stay, and so does the count of attempts.";
 const NOT_ERASED: &str = "It cannot reach work in an embed on another site. To delete that, open the course page in a new tab, and choose Delete beside the attempt.";
@@ -22,7 +22,7 @@ pub(crate) fn use_reset_button(dispatch: &Dispatch) -> Html {
     let render = use_force_update();
     use_window_event(ERASURE, move |_| render.force_update());
     let dispatch = dispatch.clone();
-    let ask = Callback::from(move |_: MouseEvent| dispatch.open_dialog(Open::ResetProgress));
+    let ask = Callback::from(move |_: MouseEvent| dispatch.open_dialog(DialogKind::ResetProgress));
     tag::button("button is-small", "Reset lesson progress", ask)
 }
 

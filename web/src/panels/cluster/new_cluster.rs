@@ -10,7 +10,7 @@ use crate::kit::fields::NumberChoice;
 use crate::kit::tag;
 use crate::kit::text::length;
 use crate::state::store::{Dispatch, use_dispatch};
-use dynamo_session::store::dialogs::Open;
+use dynamo_session::overlays::DialogKind;
 
 /// The size that free play begins with, and the others that are offered.
 const USUAL: u16 = 5;
@@ -25,7 +25,7 @@ const MOST_REPLICAS: u8 = 5;
 #[component]
 pub(crate) fn NewCluster() -> Html {
     let dispatch = use_dispatch();
-    let onclick = move |_: MouseEvent| dispatch.open_dialog(Open::NewCluster);
+    let onclick = move |_: MouseEvent| dispatch.open_dialog(DialogKind::NewCluster);
     html! {
         <button type="button" class="link" title="Start again without your data and steps" aria-haspopup="dialog" {onclick}>{ "New cluster" }</button>
     }

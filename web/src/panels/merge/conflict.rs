@@ -12,7 +12,8 @@ use crate::kit::fields::{Field, on_submit, on_type};
 use crate::kit::lock::for_command;
 use crate::state::store::{Dispatch, use_dispatch};
 use crate::words::CREATE_A_CONFLICT;
-use dynamo_session::store::dialogs::{DialogChange, Open, Proposal};
+use dynamo_session::overlays::{DialogKind, Proposal};
+use dynamo_session::store::dialog_drafts::DraftChange;
 
 /// The props of [`CreateConflict`].
 #[derive(PartialEq, Properties)]
@@ -41,7 +42,7 @@ fn propose(dispatch: &Dispatch) {
         return dispatch.dispatch(Action::Fail(why));
     }
     let values = conflicting_values(&view, &key);
-    dispatch.open_dialog(Open::Conflict(Proposal { key, values }));
+    dispatch.open_dialog(DialogKind::Conflict(Proposal { key, values }));
 }
 
 /// The props of [`ConflictDialog`].
@@ -60,16 +61,16 @@ pub(crate) fn ConflictDialog(
 ) -> Html {
     let dispatch = use_dispatch();
     let render = use_force_update();
-    let texts = dispatch.dialogs().conflict_values(proposal);
+    let texts = dispatch.dialog_drafts().conflict_values(proposal);
     let values = texts.each_ref().map(|text| Value::new(text.as_str()).map_err(value_too_long));
     let field = |side: usize, id: &'static str, label| {
         let dispatch = dispatch.clone();
         let proposal = proposal.clone();
         let render = render.clone();
         let oninput = on_type(move |text| {
-            let mut both = dispatch.dialogs().conflict_values(&proposal);
+            let mut both = dispatch.dialog_drafts().conflict_values(&proposal);
             both[side] = text;
-            dispatch.send(DialogChange::EditConflict(proposal.clone(), both));
+            dispatch.send(DraftChange::EditConflict(proposal.clone(), both));
             render.force_update();
         });
         let error = values[side].as_ref().err().map(String::as_str);
@@ -80,7 +81,7 @@ pub(crate) fn ConflictDialog(
     let fields = [field(0, "side-1", "One client puts"), field(1, "side-2", "The other puts")];
     let onsubmit = on_submit(move || {
         if let [Ok(one), Ok(other)] = values.clone() {
-            dispatch.send(DialogChange::ConflictDraft(String::new()));
+            dispatch.send(DraftChange::ConflictText(String::new()));
             dispatch.close_dialog();
             dispatch.dispatch(Action::InTurn(UserInput::Conflict([one, other])));
         }

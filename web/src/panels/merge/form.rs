@@ -75,10 +75,10 @@ pub(crate) fn MergeTable(MergeTableProps { shown, merging, brief }: &MergeTableP
     let session = dispatch.session();
     // While time passes, nobody knows when the put will be sent.
     let paused_at = (!session.player.is_playing()).then_some(session.playhead());
-    let outlook =
-        use_memo((shown.run.clone(), paused_at, read.client, session.put_options()), |_| {
-            paused_at.and_then(|_| Outlook::of(&session, read.client, key, &puts))
-        });
+    let outlook = use_memo(
+        (shown.run.clone(), paused_at, read.client, session.form().options().clone()),
+        |_| paused_at.and_then(|_| Outlook::of(&session, read.client, key, &puts)),
+    );
     let outlook = (*outlook).as_ref();
     use_focus_on_text(draft.is_text);
     let (width, height) = use_size(&node);

@@ -15,7 +15,7 @@ use crate::kit::fields::{Choice, Field, typed};
 use crate::kit::tag;
 use crate::platform::{frame, location};
 use crate::state::store::use_dispatch;
-use dynamo_session::store::dialogs::{DialogChange, EmbedTexts};
+use dynamo_session::store::dialog_drafts::{DraftChange, EmbedTexts};
 
 const CODE: &str = "share-embed";
 /// The preview reloads once the options have not changed for this long, in milliseconds.
@@ -44,7 +44,7 @@ pub(crate) fn Builder(BuilderProps { embedding, site, copied, is_run }: &Builder
         let Ok(embedding) = embedding else { return Options::default() };
         let stored = dispatch.workspace().embed_choices(&dispatch.session());
         let options = remembered::options(embedding, &stored.unwrap_or_default());
-        let [title, description] = dispatch.dialogs().embed_texts(texts_of(&options));
+        let [title, description] = dispatch.dialog_drafts().embed_texts(texts_of(&options));
         Options { title, description, ..options }
     });
     let on_change = {
@@ -114,7 +114,7 @@ fn use_texts(
             });
         } else {
             let (proposed, texts) = (proposed.clone(), texts_of(&next));
-            dispatch.send(DialogChange::EditEmbedTexts { proposed, texts });
+            dispatch.send(DraftChange::EditEmbedTexts { proposed, texts });
         }
         next
     })

@@ -32,7 +32,7 @@ pub(crate) fn has_long_value(state: &RequestState) -> bool {
 /// The fields and the buttons. Nothing here depends on the moment, so it rests while time passes.
 #[component]
 pub(crate) fn Request(RequestProps { pieces, state, is_main }: &RequestProps) -> Html {
-    let RequestState { known, client, form, value, replaced, errors, ask, .. } = state;
+    let RequestState { known, client, key, value, replaced, errors, ask, .. } = state;
     let has = |piece| pieces.contains(&piece);
     let ValueField { text: value, length, is_open, on_open, on_input, .. } = value.clone();
     let warning = replaced.as_ref().map(|siblings| format!("Put replaces {siblings}"));
@@ -48,7 +48,7 @@ pub(crate) fn Request(RequestProps { pieces, state, is_main }: &RequestProps) ->
     html! {
         <>
             <div class={classes!("request-fields", has_long_value(state).then_some("is-long"), length.map(|_| "grows"), is_open.then_some("is-open"))}>
-                <Target pieces={pieces.clone()} known={known.clone()} client={client.clone()} form={form.clone()} error={errors.key.clone()} />
+                <Target pieces={pieces.clone()} known={known.clone()} client={*client} key_text={key.clone()} error={errors.key.clone()} />
                 if has(Piece::Value) { { Field { id: "put-value", label: "Value", error: errors.value.as_deref(), ..Field::default() }.around(html! {
                     <>
                     <textarea id="put-value" class="input" rows={lines.clamp(1, 5).to_string()} enterkeyhint="send" {onkeydown} {onblur} autocomplete="off" spellcheck="false"

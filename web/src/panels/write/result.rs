@@ -3,7 +3,7 @@
 use dynamo_analysis::overview::Mode;
 use dynamo_analysis::requests::latest_request;
 use dynamo_core::ClientId;
-use dynamo_session::commands::forms::{OperationForm, Verb};
+use dynamo_session::commands::forms::Verb;
 use dynamo_session::shown::Shown;
 use dynamo_sim::trace::Ended;
 use yew::prelude::*;
@@ -17,7 +17,7 @@ use crate::panels::dropped::Dropped;
 /// in place of both.
 pub(crate) fn result(shown: &Shown, state: &RequestState, can_fold: bool, before: Html) -> Html {
     if state.needs_read {
-        return read_first(*state.client, &state.form, state.ask.reform(|_| Verb::Get));
+        return read_first(state.client, state.options.forgets, state.ask.reform(|_| Verb::Get));
     }
     // In the other modes, the stage shows the result of a batch or a membership change.
     let has_answer = shown.mode == Mode::Key && !can_fold
@@ -25,7 +25,7 @@ pub(crate) fn result(shown: &Shown, state: &RequestState, can_fold: bool, before
     html! {
         <>
             { before }
-            if has_answer { <Answer shown={shown.clone()} client={*state.client} on_edit={state.on_edit.clone()} /> }
+            if has_answer { <Answer shown={shown.clone()} client={state.client} on_edit={state.on_edit.clone()} /> }
         </>
     }
 }
@@ -36,9 +36,9 @@ pub(crate) fn result_line(shown: &Shown, state: &RequestState, merge: Option<Htm
     let result = if let Some(error) = error {
         html! { <p class="error" role="alert">{ error }</p> }
     } else if state.needs_read {
-        html! { <p role="alert">{ format!("{} has not read this key, so it has nothing to delete. Press Get first.", *state.client) }</p> }
+        html! { <p role="alert">{ format!("{} has not read this key, so it has nothing to delete. Press Get first.", state.client) }</p> }
     } else {
-        html! { <Answer shown={shown.clone()} client={*state.client} is_brief=true /> }
+        html! { <Answer shown={shown.clone()} client={state.client} is_brief=true /> }
     };
     html! { <div class="result-line">{ result }{ merge.unwrap_or_default() }</div> }
 }
@@ -63,10 +63,10 @@ pub(crate) fn hidden_put(siblings: &str, value: &str) -> Html {
 }
 
 /// Says why a client cannot delete a key, and offers to read it.
-fn read_first(client: ClientId, form: &OperationForm, onclick: Callback<MouseEvent>) -> Html {
+fn read_first(client: ClientId, is_blind: bool, onclick: Callback<MouseEvent>) -> Html {
     html! {
         <div class="answer read-first">
-            if form.forgets {
+            if is_blind {
                 <p role="alert">{ "A delete needs a context. Turn off “Blind write” under More options." }</p>
             } else {
                 <p role="alert">{ format!("{client} has seen no version of this key, and a delete removes only those that its client has seen.") }</p>

@@ -1,19 +1,18 @@
-//! The state of the request form, and how it follows the run.
+//! What the request form shows, and how it follows the run. The session stores what is entered.
 
 use std::rc::Rc;
 
 use dynamo_analysis::overview::Mode;
 use dynamo_analysis::requests::latest_request;
 use dynamo_core::{ClientId, Key};
-use dynamo_session::commands::forms::{OperationErrors, OperationForm, Verb};
+use dynamo_session::commands::forms::{OperationErrors, OperationForm, RequestOptions, Verb};
+use dynamo_session::request_form::{FormChange, RequestForm};
 use dynamo_session::session::{Action, Select, Session, UserInput};
 use dynamo_session::shown::Shown;
 use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::trace::loads::FIRST_WORKLOAD_KEY;
 use yew::prelude::*;
 
-use super::FormState;
-use super::options::use_for_merge;
 use super::submission::{Draft, Submission};
 use super::target::Known;
 use super::value::{ValueField, use_value};
@@ -24,8 +23,11 @@ use crate::state::store::use_dispatch;
 #[derive(Clone, PartialEq)]
 pub(crate) struct RequestState {
     pub known: Rc<Known>,
-    pub client: UseStateHandle<ClientId>,
-    pub form: FormState,
+    pub client: ClientId,
+    pub on_client: Callback<ClientId>,
+    /// The text of Key.
+    pub key: String,
+    pub options: RequestOptions,
     pub value: ValueField,
     /// The siblings that a put would replace.
     pub replaced: Option<String>,
@@ -55,22 +57,27 @@ struct Unread {
 pub(crate) fn use_request(
     shown: &Shown,
     turn: &Shown,
+    form: &RequestForm,
     reveal: UseStateSetter<bool>,
 ) -> RequestState {
+    let dispatch = use_dispatch();
     let client = use_client(shown, turn);
-    let form = use_form(shown);
-    let value = use_value(turn, Key::new(form.key.as_str()).ok(), *client);
-    let errors = use_errors(&form, &value);
+    let on_client =
+        use_callback(dispatch, |client, dispatch| dispatch.dispatch(Select::Client(client)));
+    let key = use_key(shown, form);
+    let options = form.options().clone();
+    let value = use_value(turn, form, Key::new(key.as_str()).ok(), client);
+    let errors = use_errors((key.clone(), value.typed.clone(), options.clone()));
     let was_wrong = use_mut_ref(|| false);
     *was_wrong.borrow_mut() |= errors.needed.is_some();
     let had_wrong_option = *was_wrong.borrow();
 
-    let entered = OperationForm { value: value.text.clone(), ..(*form).clone() };
-    let draft = Draft::new(turn, *client, entered);
-    use_for_merge(form.put_options(draft.n));
+    let entered =
+        OperationForm { key: key.clone(), value: value.text.clone(), options: options.clone() };
+    let draft = Draft::new(turn, client, entered);
     let unread = use_state_eq(|| None::<Unread>);
     let needs_read = unread.as_ref().is_some_and(|unread| {
-        unread.run.is_same_run(&shown.run) && unread.client == *client && unread.key == form.key
+        unread.run.is_same_run(&shown.run) && unread.client == client && unread.key == key
     });
     let receivers = Receivers {
         errors: errors.setter(),
@@ -84,32 +91,35 @@ pub(crate) fn use_request(
         had_wrong_option,
         needs_read,
         ask: use_ask(draft, receivers),
-        on_edit: use_edit(&client, &value),
+        on_edit: use_edit(&on_client, &value),
         client,
-        form,
+        on_client,
+        key,
+        options,
         value,
         errors,
     }
 }
 
+/// The form's client. It follows that of the last request, until the user chooses another.
 #[hook]
-fn use_client(shown: &Shown, turn: &Shown) -> UseStateHandle<ClientId> {
+fn use_client(shown: &Shown, turn: &Shown) -> ClientId {
     let dispatch = use_dispatch();
-    let session = dispatch.session();
-    let client = use_state_eq(|| ClientId(1));
-    // All keys shows what the form's client can reach.
-    let ring_has_other_client = shown.mode == Mode::Keys && shown.client != Some(*client);
-    use_effect_with(ring_has_other_client.then_some(*client), move |client| {
-        if let Some(client) = client {
-            dispatch.dispatch(Select::Client(*client));
+    let client = shown.client.unwrap_or(ClientId(1));
+    // Wherever there is a form, All keys shows what its client can reach.
+    use_effect_with(shown.mode == Mode::Keys && shown.client.is_none(), {
+        let dispatch = dispatch.clone();
+        move |lacks_client| {
+            if *lacks_client {
+                dispatch.dispatch(Select::Client(client));
+            }
         }
     });
-    let followed = if follows_last_client(&session, shown) { shown.focus.as_ref() } else { None };
+    let followed = shown.focus.as_ref().filter(|_| follows_last_client(&dispatch.session(), shown));
     let last = followed.and_then(|key| latest_request(&turn.view, key));
-    let select = client.setter();
     use_effect_with(last.map(|last| last.started.request), move |request| {
-        if let Some(request) = request {
-            select.set(request.client);
+        if let Some(request) = request.filter(|request| request.client != client) {
+            dispatch.dispatch(Select::Client(request.client));
         }
     });
     client
@@ -123,31 +133,32 @@ fn follows_last_client(session: &Session, shown: &Shown) -> bool {
     is_settled && (is_own_without_traffic || session.chapter().is_some())
 }
 
-/// The fields other than the client and the value. They follow the key that the ring shows.
+/// The text of Key. It follows the key that the ring shows.
 #[hook]
-fn use_form(shown: &Shown) -> FormState {
-    let session = use_dispatch().session();
-    let key = shown.focus.as_ref().map_or(FIRST_WORKLOAD_KEY, Key::as_str).to_string();
-    let form = use_state_eq(|| OperationForm { key: key.clone(), ..OperationForm::default() });
+fn use_key(shown: &Shown, form: &RequestForm) -> String {
+    let dispatch = use_dispatch();
+    let session = dispatch.session();
+    let focused = shown.focus.as_ref().map_or(FIRST_WORKLOAD_KEY, Key::as_str);
+    let differs = form.key().is_some_and(|typed| typed != focused);
     let is_playing = session.player.is_playing();
-    let follower = form.clone();
     use_effect_with((session.document.opened, shown.focus.clone()), move |_| {
         // Playback moves the focus, too, perhaps while the user types the next key.
-        if !is_playing || find("#put-key:focus").is_none() {
-            follower.set(OperationForm { key, ..(*follower).clone() });
+        if differs && (!is_playing || find("#put-key:focus").is_none()) {
+            dispatch.dispatch(FormChange::Key(None));
         }
     });
-    form
+    form.key().unwrap_or(focused).to_string()
 }
 
-/// The errors of the last press. They are about what was typed then, so any edit clears them.
+/// The errors of the last press. They are about the key, the value and the options that were
+/// `entered` then, so any edit clears them.
 #[hook]
-fn use_errors(form: &OperationForm, value: &ValueField) -> UseStateHandle<OperationErrors> {
+fn use_errors(
+    entered: (String, Option<String>, RequestOptions),
+) -> UseStateHandle<OperationErrors> {
     let errors = use_state_eq(OperationErrors::default);
     let clear = errors.setter();
-    use_effect_with((form.clone(), value.typed.clone()), move |_| {
-        clear.set(OperationErrors::default());
-    });
+    use_effect_with(entered, move |_| clear.set(OperationErrors::default()));
     errors
 }
 
@@ -192,10 +203,13 @@ fn use_ask(draft: Draft, receivers: Receivers) -> Callback<Verb> {
 }
 
 #[hook]
-fn use_edit(client: &UseStateHandle<ClientId>, value: &ValueField) -> Callback<(ClientId, String)> {
-    use_callback((client.setter(), value.on_input.clone()), |(id, text), (client, on_input)| {
-        client.set(id);
-        on_input.emit(text);
-        focus_first("#put-value");
-    })
+fn use_edit(on_client: &Callback<ClientId>, value: &ValueField) -> Callback<(ClientId, String)> {
+    use_callback(
+        (on_client.clone(), value.on_input.clone()),
+        |(id, text), (on_client, on_input)| {
+            on_client.emit(id);
+            on_input.emit(text);
+            focus_first("#put-value");
+        },
+    )
 }

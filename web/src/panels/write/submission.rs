@@ -33,7 +33,7 @@ impl Draft {
     /// A client's form, in the run where a button applies.
     pub(crate) fn new(turn: &Shown, client: ClientId, form: OperationForm) -> Draft {
         // A blind write has no context, so it replaces nothing.
-        let key = if form.forgets { None } else { Key::new(form.key.as_str()).ok() };
+        let key = if form.options.forgets { None } else { Key::new(form.key.as_str()).ok() };
         let replaced = key.and_then(|key| replaced(turn, &key, client));
         Draft { client, form, n: turn.view.quorum().n(), replaced }
     }

@@ -85,10 +85,10 @@ impl Row<'_> {
             let options = ["any".to_string()].into_iter().chain(names).collect();
             let index = self.choose("Send to", options, 0).checked_sub(1);
             let node = index.and_then(|it| view.nodes.keys().nth(it));
-            form.via = node.map(ToString::to_string).unwrap_or_default();
+            form.options.via = node.map(ToString::to_string).unwrap_or_default();
         }
         for (label, is_get, now, field) in
-            [("R", true, r, &mut form.r), ("W", false, w, &mut form.w)]
+            [("R", true, r, &mut form.options.r), ("W", false, w, &mut form.options.w)]
         {
             let is_set = any(&|it| it.needed.is_some() && (verb(it) == Verb::Get) == is_get);
             if is_set && !self.has(label) {
@@ -96,8 +96,8 @@ impl Row<'_> {
             }
         }
         if any(&is_blind) {
-            form.forgets = self.entry("Blind write").is_some_and(|it| it == "true");
-            self.add("Blind write", Control::Switch(form.forgets, None));
+            form.options.forgets = self.entry("Blind write").is_some_and(|it| it == "true");
+            self.add("Blind write", Control::Switch(form.options.forgets, None));
         }
         if any(&|it| it.key != first.key) {
             form.key = self.text("Key", form.key);
@@ -107,7 +107,7 @@ impl Row<'_> {
             let proposed = Key::new(form.key.as_str()).ok().and_then(|key| {
                 let held = proposal::held(view, &key, client);
                 // The proposal would be the union of the siblings, which is the student's work.
-                is_merging = !form.forgets && held.len() > 1;
+                is_merging = !form.options.forgets && held.len() > 1;
                 let new = || match is_merging {
                     true => document(view, &held, &solution),
                     // A further item would look like the correction of a merge that has failed.
