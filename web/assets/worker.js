@@ -1,4 +1,4 @@
-// A Web Worker of the laboratory (web/src/panels/laboratory/runner.rs). Its first message has the
+// A Web Worker of the laboratory (web/src/laboratory/runner.rs). Its first message has the
 // URL of the wasm-bindgen glue and the page's compiled Wasm module, so the module is not downloaded
 // or compiled again. Each further message is a batch of runs.
 /* global importScripts, wasm_bindgen */

@@ -2,6 +2,7 @@
 
 pub(crate) mod earlier_work;
 mod ending;
+pub(crate) mod exercise;
 pub(crate) mod feedback;
 pub(crate) mod glossary;
 pub(crate) mod grading;

@@ -5,8 +5,13 @@
 //! | module | contents |
 //! |---|---|
 //! | `page` | layout, header, keyboard |
-//! | `lesson`, `stage`, `timeline`, `panels`, `views` | lesson text, ring, time bar, forms and tools, live views |
-//! | `adapters`, `parts` | URL, files, reload, animation clock, `window.dynamo`; chips and buttons that panels share |
+//! | `lesson` | a lesson's text, exercises, practice and slides |
+//! | `request`, `tour` | the request form with its result; the tour's card |
+//! | `risks` | "What can go wrong?" |
+//! | `cluster`, `explanation` | the controls of each mode, the quorum and what to break; "Why?" |
+//! | `checks`, `comparison`, `editor`, `faults`, `inspector`, `laboratory`, `log`, `merge`, `settings`, `share`, `status`, `totals` | one feature each |
+//! | `stage`, `timeline`, `views` | ring, time bar, live views |
+//! | `adapters`, `parts` | URL, files, reload, animation clock, `window.dynamo`; chips and buttons that features share |
 //! | `state` | hooks that connect components to `dynamo-session` |
 //! | `platform`, `words` | storage, theme, iframe messages; values as text |
 //! | `kit` | fields, dialogs, hooks |
@@ -54,20 +59,36 @@
 #![deny(unreachable_pub)]
 
 mod adapters;
+mod checks;
+mod cluster;
+mod comparison;
+mod editor;
+mod explanation;
+mod faults;
+mod inspector;
 mod kit;
+mod laboratory;
 mod lesson;
+mod log;
+mod merge;
 mod page;
-mod panels;
 mod parts;
 mod platform;
+mod request;
+mod risks;
+mod settings;
+mod share;
 mod stage;
 mod state;
+mod status;
 mod timeline;
+mod totals;
+mod tour;
 mod views;
 mod words;
 
 pub use adapters::api::Dynamo;
-pub use panels::laboratory::runner::run_batch;
+pub use laboratory::runner::run_batch;
 
 /// Renders the page or the embed.
 pub fn start() {

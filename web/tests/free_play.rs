@@ -2,7 +2,7 @@
 
 use dynamo_session::session::Session;
 use dynamo_sim::Moment;
-use dynamo_web::panels::cluster::{ClusterProps, Groups, Part};
+use dynamo_web::cluster::{ClusterProps, Groups, Part};
 
 use crate::integration::driver::{after, command, shown};
 

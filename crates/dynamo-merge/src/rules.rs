@@ -2,7 +2,7 @@
 //!
 //! To add a rule, add a variant of `Rule` and its stored name to `draft.rs`. Say here when it is
 //! offered and what it chooses, and in `lines.rs` what it leaves open. Its label is in
-//! `web/src/panels/merge/rules.rs`. The compiler checks neither `Draft::parse` nor this file. Add
+//! `web/src/merge/rules.rs`. The compiler checks neither `Draft::parse` nor this file. Add
 //! the rule to `starts` in `laws.rs` and to the offered rules in this crate's tests, and describe
 //! it in `docs/page.md`.
 

@@ -11,12 +11,30 @@ const CHECK: &str = "crates/dynamo-check/src";
 const PAGE: &str = "web/src";
 const SESSION: &str = "crates/dynamo-session/src";
 
-const LAYERS: [&[&str]; 6] = [
+const LAYERS: &[&[&str]] = &[
     &["kit"],
     &["platform", "words"],
     &["state"],
     &["adapters", "parts"],
-    &["lesson", "stage", "timeline", "panels", "views"],
+    &["stage", "timeline", "views"],
+    &[
+        "checks",
+        "comparison",
+        "editor",
+        "faults",
+        "inspector",
+        "laboratory",
+        "log",
+        "merge",
+        "settings",
+        "share",
+        "status",
+        "totals",
+    ],
+    &["cluster", "explanation"],
+    &["risks"],
+    &["request", "tour"],
+    &["lesson"],
     &["page"],
 ];
 

@@ -33,23 +33,23 @@ async function merge(page, value) {
 // Each text field of the source, by its file: how to get there from the one before, and its selector.
 // A phone may capitalize and correct only prose.
 const UNDER_TRAFFIC = [
-  { file: "panels/write/target.rs", selector: "#put-key" },
-  { file: "panels/write/request.rs", selector: "#put-value" },
-  { file: "panels/write/options.rs", selector: ".write input[inputmode=numeric]", open: (page) => page.getByText("More options").click() },
+  { file: "request/target.rs", selector: "#put-key" },
+  { file: "request/fields.rs", selector: "#put-value" },
+  { file: "request/options.rs", selector: ".write input[inputmode=numeric]", open: (page) => page.getByText("More options").click() },
   { file: "views/traffic/form.rs", selector: "#load-rate", open: trafficView },
   { file: "views/versions/typed.rs", selector: ".typed-clocks input", open: (page) => view(page, "Versions").then(() => unfold(page)) },
-  { file: "panels/commands.rs", selector: "#any-command-rest", open: inTool("Faults and partitions") },
-  { file: "panels/link.rs", selector: "#link-latency" },
-  { file: "panels/settings/row.rs", selector: "#set-w", open: inTool("Settings") },
-  { file: "panels/settings.rs", selector: "#settings-search" },
-  { file: "panels/search.rs", selector: "#search-bound", open: inTool("What can go wrong?") },
-  { file: "panels/run_text.rs", selector: "#run-text-area", open: (page) => tool(page, "Script") },
+  { file: "faults/commands.rs", selector: "#any-command-rest", open: inTool("Faults and partitions") },
+  { file: "faults/link.rs", selector: "#link-latency" },
+  { file: "settings/row.rs", selector: "#set-w", open: inTool("Settings") },
+  { file: "settings.rs", selector: "#settings-search" },
+  { file: "risks/search.rs", selector: "#search-bound", open: inTool("What can go wrong?") },
+  { file: "editor.rs", selector: "#run-text-area", open: (page) => tool(page, "Script") },
 ];
 
 const AT_REST = [
-  { file: "panels/merge/conflict.rs", selector: "#side-2", open: (page) => button(page, "Create a conflict").click() },
-  { file: "panels/merge/cards.rs", selector: "#merge-text", open: (page) => page.keyboard.press("Escape").then(() => merge(page, "milk")).then(() => button(page, "Edit as text").click()) },
-  { file: "panels/merge/cells.rs", selector: ".merge-field > textarea", open: (page) => merge(page, '{"name": "Ada"}') },
+  { file: "merge/conflict.rs", selector: "#side-2", open: (page) => button(page, "Create a conflict").click() },
+  { file: "merge/cards.rs", selector: "#merge-text", open: (page) => page.keyboard.press("Escape").then(() => merge(page, "milk")).then(() => button(page, "Edit as text").click()) },
+  { file: "merge/cells.rs", selector: ".merge-field > textarea", open: (page) => merge(page, '{"name": "Ada"}') },
   {
     file: "timeline/branches.rs", selector: "#branch-name-0", isProse: true,
     async open(page) {
@@ -63,10 +63,10 @@ const AT_REST = [
     open: (page) => openAt(page, "at 0s c1 put k v", 500_000).then(() => tool(page, "Edit steps")),
   },
   { file: "timeline/list/change.rs", selector: "#step-text", open: unfold },
-  { file: "panels/share/builder.rs", selector: "#embed-title", isProse: true, open: inTool("Share") },
-  { file: "panels/share/builder.rs", selector: "#embed-description", isProse: true },
+  { file: "share/builder.rs", selector: "#embed-title", isProse: true, open: inTool("Share") },
+  { file: "share/builder.rs", selector: "#embed-description", isProse: true },
   { file: "page/gallery/search.rs", selector: "#search", open: (page) => page.keyboard.press("Escape").then(() => tool(page, "Lessons")) },
-  { file: "panels/exercise.rs", selector: ".exercise textarea", open: (page) => go(page, "lesson=two-writers-two-values&step=5") },
+  { file: "lesson/exercise.rs", selector: ".exercise textarea", open: (page) => go(page, "lesson=two-writers-two-values&step=5") },
   { file: "lesson/problem.rs", selector: ".problem input.input", open: (page) => go(page, "practice=clocks:1&seed=7") },
   {
     file: "lesson/hand_in.rs", selector: "#hand-in input", isProse: true,
@@ -76,8 +76,8 @@ const AT_REST = [
       await button(page, "Hand in").click();
     },
   },
-  { file: "panels/laboratory/tune/form.rs", selector: ".tune input.input:not([readonly])", open: (page) => page.keyboard.press("Escape").then(() => go(page, "tune&nodes=3")) },
-  { file: "panels/laboratory.rs", selector: "#lab-vary", open: (page) => page.locator("#lab-question").selectOption("this-run") },
+  { file: "laboratory/tune/form.rs", selector: ".tune input.input:not([readonly])", open: (page) => page.keyboard.press("Escape").then(() => go(page, "tune&nodes=3")) },
+  { file: "laboratory.rs", selector: "#lab-vary", open: (page) => page.locator("#lab-question").selectOption("this-run") },
 ];
 
 test("the lists of this test have every text field of the source", () => {

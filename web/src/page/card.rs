@@ -12,11 +12,11 @@ use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
 use super::regions::{Part, Regions, Wanted};
+use crate::explanation::Explanation;
+use crate::inspector::Inspector;
+use crate::inspector::selected::selection_bar;
 use crate::kit::fields::keeps_all_keys;
 use crate::kit::hooks::{WIDE, find, focus_first, use_media, use_window_event};
-use crate::panels::explanation::Explanation;
-use crate::panels::inspector::Inspector;
-use crate::panels::selected::selection_bar;
 use crate::parts::enlarge::{Size, size_button};
 use crate::platform::shortcuts;
 use crate::state::store::{Dispatch, use_dispatch};

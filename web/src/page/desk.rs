@@ -5,19 +5,20 @@ use dynamo_session::session::{Navigate, Session};
 use dynamo_session::shown::Shown;
 use yew::prelude::*;
 
+use crate::cluster;
+use crate::cluster::modes::{ModeControls, Modes};
+use crate::cluster::{ClusterProps, Part};
 use crate::kit::pane::pane;
 use crate::kit::tag;
+use crate::lesson::exercise;
 use crate::lesson::score::Credit;
 use crate::lesson::slide::presented;
 use crate::lesson::step::StepPanel;
 use crate::page::story::story;
-use crate::panels::cluster::{self, ClusterProps, Part};
-use crate::panels::exercise;
-use crate::panels::modes::{ModeControls, Modes};
-use crate::panels::totals::Totals;
-use crate::panels::tour::Tour;
-use crate::panels::write::Write;
+use crate::request::Write;
 use crate::state::store::Dispatch;
+use crate::totals::Totals;
+use crate::tour::Tour;
 
 /// In a compact window, the `views` and the totals follow the text or the controls.
 pub(crate) fn desk(

@@ -4,6 +4,7 @@
 //! swipe, no file. `layout` decides what it shows, and `parts` draws that.
 
 mod actions;
+mod chosen;
 mod figure;
 pub(crate) mod fit;
 mod head;
@@ -34,9 +35,9 @@ use super::shell::{Parts, shell};
 use super::tools::{self, Tools};
 use crate::adapters::embedded_run::use_yielding_to_host;
 use crate::adapters::files::use_no_drops;
+use crate::cluster::bar::use_width;
 use crate::kit::hooks::{find, use_media, use_size};
 use crate::lesson::grading::use_grading;
-use crate::panels::bar::use_width;
 use crate::platform::controls::Control;
 use crate::platform::theme::{Theme, use_theme};
 use crate::stage::replay;

@@ -5,10 +5,10 @@ use dynamo_session::session::{Action, Navigate, Select, Touring};
 use dynamo_session::tool::Tool;
 use yew::prelude::*;
 
+use crate::cluster::modes::Modes;
 use crate::kit::icons::Icon;
 use crate::kit::lock::for_command;
 use crate::kit::tag;
-use crate::panels::modes::Modes;
 use crate::platform::{progress, skip};
 use crate::state::store::use_dispatch;
 use dynamo_session::overlays::DialogKind;

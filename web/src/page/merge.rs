@@ -6,8 +6,8 @@ use yew::prelude::*;
 
 use super::regions::Regions;
 use crate::lesson::step::task;
-use crate::panels::merge::{Brief, MergeTable};
-use crate::panels::tour::marked_up;
+use crate::merge::{Brief, MergeTable};
+use crate::tour::marked_up;
 
 /// The merge table, if it is open.
 pub(crate) fn merge_table(session: &Session, shown: &Shown, regions: &Regions) -> Html {

@@ -1,7 +1,7 @@
 //! The tool beside the ring. A tool that was opened stays as it was left.
 //!
-//! A new tool needs a file in `panels/`, lines here and in `tool_list.rs`, and a variant in
-//! `dynamo-session/src/selection/tool.rs`.
+//! A new tool needs a module in `web/src`, lines here and in `tool_list.rs`, and a variant in
+//! `dynamo-session/src/tool.rs`.
 
 use dynamo_session::session::{Select, Session};
 use dynamo_session::shown::Shown;
@@ -11,13 +11,12 @@ use yew::prelude::*;
 
 use super::gallery::{Lessons, YourWork};
 use super::tool_list::ToolList;
+use crate::inspector::selected::selection_bar;
 use crate::kit::pane::pane;
 use crate::kit::tabs::tab_row;
 use crate::kit::tag;
 use crate::lesson::glossary::Glossary;
 use crate::lesson::practice::PracticeForm;
-use crate::panels::selected::selection_bar;
-use crate::panels::{compare, faults, findings, laboratory, log, risks, settings};
 use crate::parts::enlarge::{Size, size_button};
 use crate::platform::theme::Theme;
 use crate::state::store::use_dispatch;
@@ -25,6 +24,7 @@ use crate::state::surface::Surface;
 use crate::timeline::branches::branches;
 use crate::timeline::list::StepList;
 use crate::timeline::tools::time_tools;
+use crate::{checks, comparison, faults, laboratory, log, risks, settings};
 use dynamo_session::overlays::DialogKind;
 
 /// The ID of the element that holds the open tool.
@@ -159,7 +159,7 @@ fn Kept(props: &KeptProps) -> Html {
                 footer,
             )
         }
-        Tool::Checks => html! { <findings::Checks {shown} /> },
+        Tool::Checks => html! { <checks::Checks {shown} /> },
         Tool::Lessons => {
             html! { <Lessons on_edit={props.on_open.reform(|_| DialogKind::Lesson)} /> }
         }
@@ -177,7 +177,7 @@ fn Kept(props: &KeptProps) -> Html {
         }
         Tool::All | Tool::Work => html! {},
         Tool::Branches => {
-            html! { <>{ compare::compare(&shown, &dispatch) }{ branches(&shown, &dispatch) }</> }
+            html! { <>{ comparison::compare(&shown, &dispatch) }{ branches(&shown, &dispatch) }</> }
         }
         Tool::Risks => html! { <risks::Risks {shown} /> },
         Tool::Laboratory => html! { <laboratory::Laboratory {shown} /> },

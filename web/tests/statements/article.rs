@@ -5,7 +5,7 @@ use dynamo_session::course::topics::topics;
 use dynamo_session::host::RequestResult;
 use dynamo_session::host::queue::{Next, Queue};
 use dynamo_session::session::Session;
-use dynamo_web::panels::quorums::drawing;
+use dynamo_web::risks::quorums::drawing;
 use itertools::Itertools;
 
 use super::{parts, read};

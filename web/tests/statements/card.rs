@@ -10,7 +10,7 @@ use dynamo_session::shown::Shown;
 use dynamo_sim::TraceEvent;
 use dynamo_sim::links::Links;
 use dynamo_sim::trace::{Access, Ended};
-use dynamo_web::panels::answer::{Control, card};
+use dynamo_web::request::answer::{Control, card};
 use yew::Html;
 
 use super::facts::{Facts, key, nodes, number};

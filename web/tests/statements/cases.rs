@@ -12,7 +12,7 @@ use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::history::BranchTree;
 use dynamo_sim::view::RequestView;
 use dynamo_sim::{Moment, Script};
-use dynamo_web::panels::answer::{Control, card};
+use dynamo_web::request::answer::{Control, card};
 
 use super::{read, runs, shown, stage};
 use crate::integration::driver::why;

@@ -13,7 +13,7 @@ use std::sync::LazyLock;
 use dynamo_session::tour::chapter::{free_play, tour_cluster};
 use dynamo_sim::Moment;
 use dynamo_sim::transcript::transcript;
-use dynamo_web::panels::answer::{Control, card};
+use dynamo_web::request::answer::{Control, card};
 use itertools::Itertools;
 use regex_lite::Regex;
 

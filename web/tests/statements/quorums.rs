@@ -2,7 +2,7 @@
 
 use dynamo_session::shown::Shown;
 use dynamo_sim::trace::{Access, Ended};
-use dynamo_web::panels::quorums::drawing;
+use dynamo_web::risks::quorums::drawing;
 
 use super::facts::{Facts, key};
 use super::{Verdicts, read};

@@ -11,15 +11,16 @@ use yew::prelude::*;
 use super::fit::is_exercise;
 use super::layout::{Layout, Situation};
 use crate::adapters::address;
+use crate::cluster;
+use crate::cluster::bar::Width;
+use crate::cluster::modes::{ModeControls, Modes, Place};
+use crate::cluster::{ClusterProps, Part};
 use crate::kit::tag;
+use crate::lesson::exercise;
+use crate::page::embed::chosen::ChosenControls;
 use crate::page::regions;
 use crate::page::shell::region;
-use crate::panels::bar::Width;
-use crate::panels::chosen::ChosenControls;
-use crate::panels::cluster::{self, ClusterProps, Part};
-use crate::panels::exercise;
-use crate::panels::modes::{ModeControls, Modes, Place};
-use crate::panels::write::{ActionRow, Write};
+use crate::request::{ActionRow, Write};
 use crate::state::store::Dispatch;
 
 /// Whether More is open.

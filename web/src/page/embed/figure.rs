@@ -11,7 +11,7 @@ use yew::prelude::*;
 use super::remote::Remote;
 use crate::kit::hooks::{REDUCED_MOTION, media_matches, use_intersection, use_media};
 use crate::kit::tag;
-use crate::panels::merge;
+use crate::merge;
 use crate::platform::location::parameter;
 use crate::state::store::Dispatch;
 use crate::state::surface::Surface;

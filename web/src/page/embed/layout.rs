@@ -10,8 +10,8 @@ use dynamo_session::session::Session;
 use dynamo_session::shown::Shown;
 
 use super::fit::{Fit, is_exercise};
+use crate::cluster::bar::{Bar, Width};
 use crate::page::regions::{Desk, More, Part, Regions, Room, Wanted};
-use crate::panels::bar::{Bar, Width};
 use crate::parts::enlarge::Size;
 use crate::state::surface::Surface;
 

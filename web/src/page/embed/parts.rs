@@ -13,6 +13,7 @@ use super::head::{self, Authored};
 use super::layout::{Layout, Situation, Subject};
 use super::open_link::OpenLink;
 use super::remote::Remote;
+use crate::inspector::selected::selection_bar;
 use crate::kit::anchored::Anchored;
 use crate::kit::lock::for_command;
 use crate::kit::tag;
@@ -24,12 +25,11 @@ use crate::lesson::step::StepPanel;
 use crate::page::notices::Notices;
 use crate::page::regions::Part;
 use crate::page::ring::RingArea;
-use crate::panels::quorums;
-use crate::panels::selected::selection_bar;
-use crate::panels::totals::Totals;
-use crate::panels::tour::Tour;
+use crate::risks::quorums;
 use crate::state::store::Dispatch;
 use crate::timeline::health::HealthPanel;
+use crate::totals::Totals;
+use crate::tour::Tour;
 use crate::views::Views;
 
 /// What the parts are drawn from.

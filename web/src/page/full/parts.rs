@@ -10,6 +10,7 @@ use dynamo_session::shown::Shown;
 use yew::prelude::*;
 
 use super::layout::Layout;
+use crate::inspector::selected::selection_bar;
 use crate::kit::pane::pane;
 use crate::lesson::feedback::feedback;
 use crate::lesson::{problem, slide};
@@ -19,11 +20,10 @@ use crate::page::interruption;
 use crate::page::notices::Notices;
 use crate::page::regions::{Part, Room};
 use crate::page::ring::RingArea;
-use crate::panels::selected::selection_bar;
-use crate::panels::status::{Place, StatusPanel};
-use crate::panels::totals::Totals;
 use crate::state::store::Dispatch;
 use crate::state::surface::Surface;
+use crate::status::{Place, StatusPanel};
+use crate::totals::Totals;
 use crate::views::Views;
 use dynamo_session::overlays::DialogKind;
 
