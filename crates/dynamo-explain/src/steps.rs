@@ -7,8 +7,8 @@
 //! # Changing a caption
 //!
 //! If you reword a caption, exclude it in `keeps_wording` of
-//! `dynamo-session/src/course/predicted.rs`, because stored reminders hash captions. Search for its
-//! old words too, which tests and the tutorial quote, and redraw the pictures with
+//! `dynamo-session/src/storage/import/reminders.rs`, because stored reminders hash captions. Search
+//! for its old words too, which tests and the tutorial quote, and redraw the pictures with
 //! `cargo xtask picture`. In `dynamo-session/tests/picture/steps.rs`, assert that the run does what
 //! the caption says. Then update the snapshots.
 

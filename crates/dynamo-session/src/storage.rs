@@ -2,5 +2,6 @@
 
 pub mod embedded;
 pub mod homework;
+pub(crate) mod import;
 pub mod library;
 pub mod workspace;

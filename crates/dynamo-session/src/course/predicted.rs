@@ -2,12 +2,11 @@
 //! author can tell whether the ticked answer is still right.
 
 use dynamo_core::{Sibling, wire};
+use dynamo_explain::steps::RunStep;
 use dynamo_explain::steps::naming::{Naming, Style};
 use dynamo_explain::steps::outcome::Report;
-use dynamo_explain::steps::{RunStep, StepKind};
-use dynamo_sim::script::{Cut, FaultKind, MessageFault};
-use dynamo_sim::trace::{Access, Ended};
-use dynamo_sim::{Command, View, hold};
+use dynamo_sim::View;
+use dynamo_sim::trace::Ended;
 
 use super::outline::{Outline, StepRole};
 use crate::selection::arrangement::Arrangement;
@@ -22,8 +21,6 @@ pub struct Predicted {
     /// The run's own caption of it.
     pub caption: String,
     pub(crate) outcome: Outcome,
-    /// The hash of its caption that version 0.2.2 stored, unless that may have been reworded.
-    pub(crate) caption_hash: Option<u64>,
 }
 
 /// A question and the result of its step, as hashes that do not depend on where the step is.
@@ -34,6 +31,17 @@ pub(crate) struct Outcome {
 }
 
 impl Outcome {
+    /// The line that stores the outcome.
+    pub(crate) fn print(self) -> String {
+        format!("{} {}", self.question, self.result)
+    }
+
+    /// Reads a line that [`Outcome::print`] has written.
+    pub(crate) fn parse(line: &str) -> Option<Outcome> {
+        let (question, result) = line.split_once(' ')?;
+        Some(Outcome { question: question.parse().ok()?, result: result.parse().ok()? })
+    }
+
     /// Whether both have the same question and different results.
     pub(crate) fn contradicts(self, other: Outcome) -> bool {
         self.question == other.question && self.result != other.result
@@ -65,15 +73,9 @@ impl Predicted {
                 while all.iter().any(|earlier| earlier.outcome.question == question) {
                     question = question.wrapping_add(1);
                 }
-                let mut nodes = step.nodes.clone();
-                nodes.sort_unstable();
-                let result =
-                    nodes.iter().fold(caption.clone(), |text, node| format!("{text} {node}"));
-                let caption_hash =
-                    keeps_wording(run, step, &view).then(|| wire::hash(result.as_str()).0);
                 let outcome =
                     Outcome { question, result: wire::hash(facts(run, step, &view).as_str()).0 };
-                all.push(Predicted { step: index, caption, outcome, caption_hash });
+                all.push(Predicted { step: index, caption, outcome });
             }
         }
         all
@@ -118,40 +120,4 @@ fn facts(run: &SharedRun, step: &RunStep, view: &View) -> String {
     }
     facts.sort_unstable();
     facts.join("\n")
-}
-
-/// Whether the script releases a message, or delays one without holding it.
-fn has_delayed_arrival(run: &SharedRun) -> bool {
-    run.get().script().lines.iter().any(|line| match line.command {
-        Command::Message(_, hold::HOLD) => false,
-        Command::Message(_, MessageFault::Deliver | MessageFault::Delay(_)) => true,
-        _ => false,
-    })
-}
-
-/// Whether the script slows a node down, or blocks one direction of a link.
-fn has_reworded_fault(run: &SharedRun) -> bool {
-    run.get().script().lines.iter().any(|line| {
-        line.command.started_fault() == Some(FaultKind::Slow)
-            || matches!(line.command, Command::Cut(Cut::OneWay(..)))
-    })
-}
-
-/// Whether version 0.2.2 certainly had the same caption. It worded conflicts, tombstones, failed
-/// requests and repairs, slow nodes, one-way links, messages that arrived after a delay and
-/// membership changes differently.
-fn keeps_wording(run: &SharedRun, step: &RunStep, view: &View) -> bool {
-    let has_delete = view
-        .requests
-        .values()
-        .any(|request| matches!(request.started.access, Access::Put { value: None, .. }));
-    match step.kind {
-        _ if step.failures > 0 || has_reworded_fault(run) => false,
-        _ if has_delayed_arrival(run) => false,
-        StepKind::Request | StepKind::Hint => {
-            !has_delete && step.requests.iter().all(|id| run.audit().concurrent(*id).is_empty())
-        }
-        StepKind::Handoff => run.get().trace().message(step.record).is_none(),
-        _ => false,
-    }
 }

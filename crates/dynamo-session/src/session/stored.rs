@@ -47,14 +47,10 @@ pub enum Stored {
     MarkAsAuthored,
     /// Gives a step its unapplied edit, or none.
     StepEdit(StepId, Option<StepEdit>),
-    /// Gives the step with this index an unapplied edit of version 0.2.6.
-    OldStepEdit(usize, StepEdit),
     /// Names the versions as this text says.
     Labels(String),
     /// Adds the answers that the author has yet to check.
     Reminders(String),
-    /// Adds the answers to check from a text of version 0.2.2.
-    OldReminders(String),
     /// Shows a warning again, unless there is another notice.
     Warning(Notice),
     /// Turns the open lesson to a step, possibly with other problems.
@@ -113,18 +109,12 @@ impl Session {
             Stored::MarkAsWork => playback.document_mut().identity_mut().is_work = true,
             Stored::MarkAsAuthored => playback.document_mut().identity_mut().has_source = true,
             Stored::StepEdit(id, edit) => playback.document_mut().set_edit_of(id, edit),
-            Stored::OldStepEdit(index, edit) => {
-                playback.document_mut().set_step_edit(index, Some(edit))
-            }
             Stored::Labels(text) => {
                 if let Some(labelling) = Labelling::parse(&text) {
                     playback.document_mut().name_versions_like(&Rc::new(labelling));
                 }
             }
             Stored::Reminders(text) => teaching.reminders_mut().restore(&playback.document, &text),
-            Stored::OldReminders(text) => {
-                teaching.reminders_mut().import(&playback.document, &text)
-            }
             Stored::Warning(warning) => {
                 if playback.notice().is_none() {
                     playback.notices_mut().set(Some(warning));

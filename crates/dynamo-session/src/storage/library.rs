@@ -2,7 +2,6 @@
 //! and the list is derived from the entries, because two tabs would race on a shared index.
 
 mod entry;
-mod import;
 mod removal;
 mod summary;
 pub mod unsaved;
@@ -14,13 +13,14 @@ use itertools::Itertools;
 
 pub(crate) use entry::{Content, Revision, revision};
 pub use entry::{DocumentKind, StoredDocument};
-pub(crate) use import::old_id;
 pub(crate) use summary::is_untouched;
 
 /// The start of the names of entries.
 const ENTRY: &str = "work.";
+/// Before an ID: the mark that it was imported. It outlives the document, which must not return.
+pub(super) const IMPORTED: &str = "imported.";
 /// The remark of a document that was changed in two places.
-const SECOND_VERSION: &str = "second version";
+pub(super) const SECOND_VERSION: &str = "second version";
 
 /// Who can read a stored text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -96,19 +96,24 @@ pub struct Library {
     clock: u64,
 }
 
-fn name(id: &str) -> String {
+pub(super) fn name(id: &str) -> String {
     format!("{ENTRY}{id}")
 }
 
+/// The ID that an imported document had in versions 0.2.x. Today's is `OLD@REVISION`.
+pub(crate) fn old_id(id: &str) -> Option<&str> {
+    Some(id.split_once('@')?.0)
+}
+
 /// The IDs of the entries among these names.
-fn ids(names: &[String]) -> impl Iterator<Item = &str> {
+pub(super) fn ids(names: &[String]) -> impl Iterator<Item = &str> {
     names.iter().filter_map(|name| name.strip_prefix(ENTRY))
 }
 
 /// Whether a key has the form `KIND.ID` with this ID, and so goes with that document.
-fn belongs_to(key: &str, id: &str) -> bool {
+pub(super) fn belongs_to(key: &str, id: &str) -> bool {
     let has_id = key.strip_suffix(id).is_some_and(|kind| kind.ends_with('.'));
-    has_id && !key.starts_with(import::IMPORTED)
+    has_id && !key.starts_with(IMPORTED)
 }
 
 /// The key whose value is the ID of the last document that was given this entry's name.
@@ -132,7 +137,7 @@ impl Library {
     }
 
     /// Whether a document has an entry under today's key.
-    fn has_entry(&self, id: &str) -> bool {
+    pub(super) fn has_entry(&self, id: &str) -> bool {
         self.storage.read(Scope::Browser, &name(id)).is_some()
     }
 
@@ -228,7 +233,7 @@ impl Library {
 
     /// Numbers a remark if another document has that name: "your copy 2". Each such name is stored
     /// with its last holder, so that a click need not read all documents.
-    fn number(&self, id: &str, entry: &mut StoredDocument) {
+    pub(super) fn number(&self, id: &str, entry: &mut StoredDocument) {
         let remark = entry.remark.clone();
         for number in 2_u32.. {
             let key = holder_key(entry);

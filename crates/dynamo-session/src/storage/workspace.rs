@@ -5,17 +5,16 @@
 //! binding only when the user opens it, writes that text, or reloads a tab that had the binding.
 
 mod authorship;
-mod draft;
+pub(super) mod draft;
 mod earlier_copy;
 mod embed_choices;
 pub mod file;
-mod labels;
-mod old_keys;
+pub(super) mod labels;
 mod presented;
 mod reminders;
 mod room;
 mod screen;
-mod start;
+pub(super) mod start;
 mod step_edits;
 mod trial;
 
@@ -41,12 +40,12 @@ pub use screen::SCREEN_NOTES;
 pub use start::{Arrival, PAGE_NOTES};
 
 /// The ID of the document that free play resumes: in this tab, and in a new one.
-const FREE_PLAY: &str = "resumed";
+pub(super) const FREE_PLAY: &str = "resumed";
 /// In the tab's storage: whether free play is open, and the ID of the open document.
-const OPEN: &str = "opened";
+pub(super) const OPEN: &str = "opened";
 /// In the tab's storage: whether the document of free play and the open document were opened for
 /// editing.
-const EDITING: &str = "edited";
+pub(super) const EDITING: &str = "edited";
 
 const DELETED: &str = "Another tab has deleted this document.";
 const FORKED: &str =
@@ -84,7 +83,7 @@ struct Binding {
 
 /// The library, and what one tab has open of it.
 pub struct Workspace {
-    library: Library,
+    pub(super) library: Library,
     bindings: Vec<Binding>,
     /// The open document and that of free play at the last commit. `None` in an embed, which is never
     /// started and stores no document.
@@ -100,6 +99,8 @@ pub struct Workspace {
     earlier_copies: EarlierCopies,
     reminders: reminders::StoredReminders,
     step_edits: step_edits::StoredEdits,
+    /// The last document that was searched for step edits of an earlier release.
+    pub(super) searched_for_edits: Option<Handle>,
     /// The last document that was given the stored names of its versions.
     labelled: Option<Handle>,
     /// Share's choices for documents that have no ID.
@@ -121,6 +122,7 @@ impl Workspace {
             earlier_copies: EarlierCopies::default(),
             reminders: Default::default(),
             step_edits: Default::default(),
+            searched_for_edits: None,
             labelled: None,
             unstored_choices: BTreeMap::new(),
         }
@@ -184,7 +186,7 @@ impl Workspace {
         self.follow_reminders(session)
     }
 
-    fn is_started(&self) -> bool {
+    pub(super) fn is_started(&self) -> bool {
         self.last.is_some()
     }
 

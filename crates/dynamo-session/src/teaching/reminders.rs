@@ -80,25 +80,13 @@ impl Reminders {
 
     /// The noted results of a document, for storing.
     pub(crate) fn text(&self, document: &Document) -> String {
-        self.noted(document).map(|old| format!("{} {}", old.question, old.result)).join("\n")
+        self.noted(document).map(Outcome::print).join("\n")
     }
 
     /// Adds the reminders from a stored text.
     pub(crate) fn restore(&mut self, document: &Document, text: &str) {
-        for outcome in outcomes(text) {
+        for outcome in text.lines().filter_map(Outcome::parse) {
             self.note(document, outcome);
-        }
-    }
-
-    /// Adds the reminders of version 0.2.2, which hashed captions, where the result has certainly changed.
-    pub(crate) fn import(&mut self, document: &Document, text: &str) {
-        for new in Predicted::all(&document.run) {
-            if let Some(result) = new.caption_hash
-                && let Some(old) =
-                    outcomes(text).find(|old| old.contradicts(Outcome { result, ..new.outcome }))
-            {
-                self.note(document, old);
-            }
         }
     }
 
@@ -119,11 +107,4 @@ fn has_same_commands(old: &Document, new: &Document) -> bool {
     let old = old.run.get().script().without_comments();
     let new = new.run.get().script().without_comments();
     old.setup == new.setup && old.lines == new.lines
-}
-
-fn outcomes(text: &str) -> impl Iterator<Item = Outcome> {
-    text.lines().filter_map(|line| {
-        let (question, result) = line.split_once(' ')?;
-        Some(Outcome { question: question.parse().ok()?, result: result.parse().ok()? })
-    })
 }

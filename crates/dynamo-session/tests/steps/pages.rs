@@ -7,6 +7,7 @@ use dynamo_session::course::predicted::Predicted;
 use dynamo_session::course::study::{Reader, Study};
 use dynamo_session::session::{Action, Clock, Navigate, Presenting, Session, Transport};
 use dynamo_session::shown::cover;
+use dynamo_session::storage::import::reminders::caption_hash;
 use dynamo_session::trace::order::Way;
 use dynamo_sim::{Moment, Time};
 
@@ -168,5 +169,5 @@ fn a_fallback_is_blamed_on_the_held_write_however_shortly_before_it_was_released
 fn an_old_reminder_is_not_compared_with_a_caption_that_may_name_a_released_write() {
     let text = HOMEWORK.split("## Questions").next().expect("the steps");
     let list = Session::default().with_list(text).expect("a list");
-    assert_eq!(Predicted::all(&list.document.run)[0].caption_hash, None);
+    assert_eq!(caption_hash(&list.document.run, &Predicted::all(&list.document.run)[0]), None);
 }

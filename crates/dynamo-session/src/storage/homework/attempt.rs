@@ -9,7 +9,7 @@ use crate::course::study::Study;
 use crate::course::task::Practice;
 
 /// The start of the keys of attempts.
-pub(super) const ATTEMPT: &str = "homework.";
+pub(in crate::storage) const ATTEMPT: &str = "homework.";
 /// The ID of the attempt that is the reader's own progress.
 const OWN: &str = "own";
 
@@ -52,11 +52,11 @@ impl Note {
 #[serde(default)]
 pub struct HomeworkAttempt {
     /// The ID of its lesson. That of a practice set includes the seed.
-    pub(super) lesson: String,
+    pub(in crate::storage) lesson: String,
     /// Tells it from other attempts at that lesson.
-    pub(super) id: String,
+    pub(in crate::storage) id: String,
     /// What it is an attempt at; see [`assignment`].
-    pub(super) assignment: String,
+    pub(in crate::storage) assignment: String,
     /// Which attempt at that on this device it is, from 1. It gets one with its first graded work.
     pub number: Option<usize>,
     /// When it was changed, in milliseconds since 1970, or 0 if that is unknown.
@@ -66,14 +66,14 @@ pub struct HomeworkAttempt {
     /// The name with which it was first handed in.
     pub handed_in_as: Option<String>,
     /// As [`Results::written`] gives them, or empty.
-    pub(super) results: String,
+    pub(in crate::storage) results: String,
     /// The hash of what it has taken over from an earlier release.
-    pub(super) imported: u64,
+    pub(in crate::storage) imported: u64,
     notes: BTreeMap<String, String>,
 }
 
 /// What a study's address assigns. A set that draws its problems is one assignment for all seeds.
-pub(super) fn assignment(study: &Study) -> String {
+pub(in crate::storage) fn assignment(study: &Study) -> String {
     match study.practice.as_deref() {
         Some(Practice { set, salt: Some(salt), .. }) => format!("practice={set}&salt={salt}"),
         _ => study.id.to_string(),
@@ -81,7 +81,7 @@ pub(super) fn assignment(study: &Study) -> String {
 }
 
 /// The start of the keys of all attempts at a lesson, or at a set with any seed.
-pub(super) fn key_prefix(study: &Study) -> String {
+pub(in crate::storage) fn key_prefix(study: &Study) -> String {
     match &study.practice {
         Some(practice) => format!("{ATTEMPT}practice={}&", practice.set),
         None => format!("{ATTEMPT}{}.", study.id),
@@ -89,47 +89,47 @@ pub(super) fn key_prefix(study: &Study) -> String {
 }
 
 /// The key of the reader's own progress in a lesson.
-pub(super) fn own_key(lesson: &str) -> String {
+pub(in crate::storage) fn own_key(lesson: &str) -> String {
     format!("{ATTEMPT}{lesson}.{OWN}")
 }
 
 impl HomeworkAttempt {
     /// An empty attempt.
-    pub(super) fn new(study: &Study, id: String) -> HomeworkAttempt {
+    pub(in crate::storage) fn new(study: &Study, id: String) -> HomeworkAttempt {
         let lesson = study.id.to_string();
         HomeworkAttempt { lesson, id, assignment: assignment(study), ..HomeworkAttempt::default() }
     }
 
     /// The reader's own progress, which all tabs share without asking.
-    pub(super) fn own(study: &Study) -> HomeworkAttempt {
+    pub(in crate::storage) fn own(study: &Study) -> HomeworkAttempt {
         HomeworkAttempt { assignment: OWN.into(), ..HomeworkAttempt::new(study, OWN.into()) }
     }
 
-    pub(super) fn is_own(&self) -> bool {
+    pub(in crate::storage) fn is_own(&self) -> bool {
         self.id == OWN
     }
 
     /// Whether both are attempts at one assignment. A link that names the seed of an attempt at a
     /// practice set, as the page's address does, leads to that attempt too.
-    pub(super) fn is_at_same_assignment(&self, other: &HomeworkAttempt) -> bool {
+    pub(in crate::storage) fn is_at_same_assignment(&self, other: &HomeworkAttempt) -> bool {
         self.is_own() == other.is_own()
             && (self.assignment == other.assignment || self.lesson == other.lesson)
     }
 
     /// Whether it is at an assigned practice set that draws other problems for each attempt.
-    pub(super) fn is_at_drawn_assignment(&self) -> bool {
+    pub(in crate::storage) fn is_at_drawn_assignment(&self) -> bool {
         !self.is_own() && self.assignment != self.lesson
     }
 
     /// The number that tells its assignment from others with the same kinds of problems.
-    pub(super) fn salt(&self) -> Option<u32> {
+    pub(in crate::storage) fn salt(&self) -> Option<u32> {
         let (_, salt) = self.assignment.rsplit_once("&salt=")?;
         salt.parse().ok().filter(|salt| *salt > 0)
     }
 
     /// Whether all tabs share it. Before its first graded work, an attempt at an assignment stays in
     /// its tab.
-    pub(super) fn belongs_on_device(&self) -> bool {
+    pub(in crate::storage) fn belongs_on_device(&self) -> bool {
         self.number.is_some() || self.is_own()
     }
 
@@ -139,7 +139,7 @@ impl HomeworkAttempt {
     }
 
     /// A copy of this attempt without any work.
-    pub(super) fn emptied(&self) -> HomeworkAttempt {
+    pub(in crate::storage) fn emptied(&self) -> HomeworkAttempt {
         HomeworkAttempt {
             lesson: self.lesson.clone(),
             id: self.id.clone(),
@@ -149,7 +149,7 @@ impl HomeworkAttempt {
     }
 
     /// The lesson as this attempt has it. In a practice set, those may be other problems.
-    pub(super) fn study(&self, open: &Study) -> Study {
+    pub(in crate::storage) fn study(&self, open: &Study) -> Study {
         let seed = self.lesson.rsplit_once("&seed=").and_then(|(_, seed)| seed.parse().ok());
         match seed {
             Some(seed) => open.with_seed(seed),
@@ -158,12 +158,12 @@ impl HomeworkAttempt {
     }
 
     /// Its results, if it has any that can be read.
-    pub(super) fn results(&self, study: &Study) -> Option<Results> {
+    pub(in crate::storage) fn results(&self, study: &Study) -> Option<Results> {
         Results::read(&self.results, study)
     }
 
     /// The step at which it was left, from 0.
-    pub(super) fn last_step(&self, study: &Study) -> usize {
+    pub(in crate::storage) fn last_step(&self, study: &Study) -> usize {
         // The results are stored with the first page that is turned after a task was begun.
         let number = match self.results(study) {
             Some(results) => results.step,
@@ -179,7 +179,7 @@ impl HomeworkAttempt {
     }
 
     /// The graded tasks that have a result, a tip, moves or a part of an answer.
-    pub(super) fn begun_tasks(&self, study: &Study) -> Vec<usize> {
+    pub(in crate::storage) fn begun_tasks(&self, study: &Study) -> Vec<usize> {
         let results = self.results(study).unwrap_or_default();
         let unsubmitted = [Note::UnfinishedMoves, Note::Ticks, Note::Problem];
         let is_begun = |task: &usize| {
@@ -190,12 +190,12 @@ impl HomeworkAttempt {
         study.tasks.iter().map(|task| task.number).filter(is_begun).collect()
     }
 
-    pub(super) fn note(&self, note: Note, task: usize) -> Option<&str> {
+    pub(in crate::storage) fn note(&self, note: Note, task: usize) -> Option<&str> {
         self.notes.get(&note.key(task)).map(String::as_str)
     }
 
     /// Sets a note. An empty text removes it.
-    pub(super) fn set_note(&mut self, note: Note, task: usize, text: &str) {
+    pub(in crate::storage) fn set_note(&mut self, note: Note, task: usize, text: &str) {
         if text.is_empty() {
             self.notes.remove(&note.key(task));
         } else {

@@ -10,9 +10,10 @@ use std::collections::BTreeMap;
 use dynamo_core::wire;
 
 use super::attempt::{HomeworkAttempt, assignment};
-use super::{Homework, Keeping, State, import};
+use super::{Homework, Keeping, State};
 use crate::course::study::Study;
 use crate::session::{Session, Stored};
+use crate::storage::import;
 use crate::storage::library::Scope;
 
 /// How an embed was loaded.
@@ -206,7 +207,12 @@ impl Homework {
     pub(super) fn begin_hosted(&mut self, study: Study, student: u64) {
         let mut attempt =
             self.store.latest(&HomeworkAttempt::new(&study, format!("student-{student}")));
-        if import::from_tab(&mut self.store, &format!("student.{student}."), &mut attempt, &study) {
+        if import::homework::from_tab(
+            &mut self.store,
+            &format!("student.{student}."),
+            &mut attempt,
+            &study,
+        ) {
             self.store.save_in_tab(&attempt);
         }
         self.begin(study, &attempt);

@@ -27,7 +27,7 @@ pub enum Keeping {
 
 /// The browser's storage, as homework uses it. Without one, everything stays in memory.
 #[derive(Default)]
-pub(super) struct Store {
+pub(in crate::storage) struct Store {
     storage: Option<Box<dyn Storage>>,
     /// The texts that the tab's storage has refused.
     memory: BTreeMap<String, String>,

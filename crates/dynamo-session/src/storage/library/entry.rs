@@ -74,7 +74,7 @@ impl StoredDocument {
         }
     }
 
-    pub(super) fn parse(stored: &str) -> StoredDocument {
+    pub(in crate::storage) fn parse(stored: &str) -> StoredDocument {
         let read = || {
             let (head, text) = stored.split_once('\n')?;
             let mut fields = head.split('\t');
@@ -93,7 +93,7 @@ impl StoredDocument {
         read().unwrap_or_else(|| StoredDocument::unreadable(stored))
     }
 
-    pub(super) fn print(&self) -> String {
+    pub(in crate::storage) fn print(&self) -> String {
         let StoredDocument { revision, changed, is_kept, is_begun, remark, details, text, .. } =
             self;
         let (kind, title) = (KINDS[self.kind as usize].1, self.title.replace(['\t', '\n'], " "));

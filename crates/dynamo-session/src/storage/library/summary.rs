@@ -126,7 +126,7 @@ impl StoredDocument {
     }
 
     /// Whether it holds an untouched cluster, which versions 0.2.x could store.
-    pub(super) fn is_untouched(&self) -> bool {
+    pub(in crate::storage) fn is_untouched(&self) -> bool {
         self.title == EMPTY
             && matches!(self.content(), Ok(Content::Run(saved)) if is_untouched(&saved.tree))
     }

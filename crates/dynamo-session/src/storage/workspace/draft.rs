@@ -7,7 +7,7 @@ use crate::storage::library::{Revision, Scope, StoredDocument, Version, revision
 use crate::tool::Tool;
 
 /// In the tab's storage: the revision that the draft began from, and its ID.
-pub(super) const DRAFT: &str = "opened-draft";
+pub(in crate::storage) const DRAFT: &str = "opened-draft";
 /// Before a draft's ID: its [`Origin`].
 const ORIGIN: &str = "origin.";
 
@@ -86,7 +86,7 @@ impl Workspace {
     }
 
     /// Adds the draft of a version without a library, which did not say what it was typed for.
-    pub(super) fn import_draft(&mut self, text: String) {
+    pub(in crate::storage) fn import_draft(&mut self, text: String) {
         let version = self.library.write(None, StoredDocument::of_draft(&text));
         self.show_draft(Some(Draft { text, version, origin: Origin::default() }));
     }

@@ -9,7 +9,7 @@ use crate::storage::library::Scope;
 const OF_DOCUMENT: &str = "labels.";
 /// In the tab's storage: how versions are named in the run that was on screen, which may not be
 /// stored.
-pub(super) const OF_SHOWN: &str = "on-screen-labels";
+pub(in crate::storage) const OF_SHOWN: &str = "on-screen-labels";
 
 /// The text to store, which is empty if the script is enough.
 fn text(session: &Session) -> String {

@@ -4,12 +4,11 @@
 use super::Workspace;
 use crate::document::Handle;
 use crate::session::{Session, Stored};
+use crate::storage::import;
 use crate::storage::library::{Scope, revision};
 
 /// Before a document's ID: the results for which its answers were written.
 const ANSWERS: &str = "predicted.";
-/// Where version 0.2.2 keeps them, as hashes of captions.
-const OLD_ANSWERS: &str = "answers.";
 /// Before a document's ID: the hashes of its lesson that students may have a link to.
 const LINKS: &str = "links.";
 
@@ -57,9 +56,9 @@ impl Workspace {
             }
             let name = format!("{ANSWERS}{id}");
             if self.read(Scope::Browser, &name).is_none()
-                && let Some(old) = self.read(Scope::Browser, &format!("{OLD_ANSWERS}{id}"))
+                && let Some(old) = import::reminders::of(&self.library, &id, &session.document.run)
             {
-                session = session.reduce(Stored::OldReminders(old));
+                session = session.reduce(Stored::Reminders(old));
                 self.keep_answers(&id, &session.stored_reminders());
             }
             self.reminders.answers = self.read(Scope::Browser, &name).unwrap_or_default();
@@ -75,7 +74,7 @@ impl Workspace {
 
     /// Beside old answers, an empty list is stored too, or else they would be imported again.
     fn keep_answers(&self, id: &str, answers: &str) {
-        let has_old = self.read(Scope::Browser, &format!("{OLD_ANSWERS}{id}")).is_some();
+        let has_old = import::reminders::exist(&self.library, id);
         self.keep(
             &format!("{ANSWERS}{id}"),
             if answers.is_empty() && has_old { "\n" } else { answers },

@@ -14,7 +14,7 @@ use crate::storage::library::{Content, Scope, StoredDocument, Version};
 
 /// In the tab's storage: the hash of the address when the page closed, then the file of what it
 /// showed. Of a stored document, only the bookmark is taken from there.
-pub(super) const SHOWN: &str = "on-screen";
+pub(in crate::storage) const SHOWN: &str = "on-screen";
 
 /// The names in the tab's storage that describe one page, and which the tab's next page overwrites.
 pub const PAGE_NOTES: [&str; 8] =
@@ -66,7 +66,7 @@ impl Workspace {
         self.keep_authorship(&session);
     }
 
-    pub(super) fn read(&self, scope: Scope, name: &str) -> Option<String> {
+    pub(in crate::storage) fn read(&self, scope: Scope, name: &str) -> Option<String> {
         self.library.read(scope, name)
     }
 

@@ -1,8 +1,6 @@
 //! Stores the unapplied edits of a document's steps beside that document, each with the location of
 //! its step. Locations hold for one revision, so they are written again whenever the document is.
 
-mod import;
-
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
@@ -44,8 +42,6 @@ struct Synced {
 #[derive(Default)]
 pub(super) struct StoredEdits {
     synced: BTreeMap<Handle, Synced>,
-    /// The last document that was searched for edits of version 0.2.6.
-    imported: Option<Handle>,
 }
 
 impl StoredEdits {

@@ -6,25 +6,19 @@
 
 use std::collections::BTreeSet;
 
-use super::{
-    Library, Revision, SECOND_VERSION, Scope, StoredDocument, Version, belongs_to, ids, name,
+use crate::storage::library::{
+    IMPORTED, Library, Revision, SECOND_VERSION, Scope, StoredDocument, Version, belongs_to, ids,
+    name, old_id,
 };
 
 /// Before an old ID: its entry.
 const OLD_ENTRY: &str = "document.";
-/// Before an ID: the mark that it was imported. It outlives the document, which must not return.
-pub(super) const IMPORTED: &str = "imported.";
 /// Takes up room while documents are copied, so that the copies leave some for the user's edits.
 const RESERVE: &str = "reserve";
 const RESERVED_BYTES: usize = 32 * 1024;
 
 fn imported_id(old_id: &str, revision: Revision) -> String {
     format!("{old_id}@{revision}")
-}
-
-/// The ID that an imported document had in versions 0.2.x.
-pub(crate) fn old_id(id: &str) -> Option<&str> {
-    Some(id.split_once('@')?.0)
 }
 
 fn mark(id: &str) -> String {
@@ -59,28 +53,28 @@ impl Library {
     }
 
     /// Keeps the original of a document from being read or copied again.
-    pub(super) fn mark_imported(&self, id: &str) {
+    pub(in crate::storage) fn mark_imported(&self, id: &str) {
         if old_id(id).is_some() {
             self.storage.write(Scope::Browser, &mark(id), "");
         }
     }
 
     /// The old entry that stands in for a document until that is copied.
-    pub(super) fn original(&self, id: &str) -> Option<StoredDocument> {
+    pub(in crate::storage) fn original(&self, id: &str) -> Option<StoredDocument> {
         let old_id = old_id(id).filter(|_| !self.is_imported(id))?;
         let entry = self.old_stored(old_id)?;
         (imported_id(old_id, entry.revision) == id).then_some(entry)
     }
 
     /// A text that is stored about such a document under its old ID, whatever its revision.
-    pub(super) fn original_attachment(&self, key: &str) -> Option<String> {
+    pub(in crate::storage) fn original_attachment(&self, key: &str) -> Option<String> {
         let (kind, id) = key.rsplit_once('.')?;
         let old_id = old_id(id).filter(|_| !self.is_imported(id))?;
         self.storage.read(Scope::Browser, &format!("{kind}.{old_id}"))
     }
 
     /// The old documents that have yet to be copied, by their new IDs.
-    pub(super) fn originals(&self, names: &[String]) -> Vec<(String, StoredDocument)> {
+    pub(in crate::storage) fn originals(&self, names: &[String]) -> Vec<(String, StoredDocument)> {
         let mut originals = Vec::new();
         for old_id in old_ids(names) {
             let Some(entry) = self.old_stored(old_id) else { continue };

@@ -1,16 +1,15 @@
-//! Imports what earlier releases have stored. Their keys stay, because release directories share the
-//! origin. For the same reason, today's keys have other names: those releases would overwrite them.
+//! Takes over a tab in which an earlier release was open, and the runs of releases without a library.
 
 use dynamo_sim::history::{BranchTree, Saved};
 
-use super::draft::DRAFT;
-use super::labels::OF_SHOWN;
-use super::start::SHOWN;
-use super::{EDITING, FREE_PLAY, OPEN, Workspace};
 use crate::document::activity::Activity;
 use crate::document::route::Route;
 use crate::session::Session;
 use crate::storage::library::{Scope, StoredDocument, revision};
+use crate::storage::workspace::draft::DRAFT;
+use crate::storage::workspace::labels::OF_SHOWN;
+use crate::storage::workspace::start::SHOWN;
+use crate::storage::workspace::{EDITING, FREE_PLAY, OPEN, Workspace};
 
 /// What versions 0.2.x call [`FREE_PLAY`].
 const OLD_FREE_PLAY: &str = "free-play";
@@ -48,7 +47,7 @@ fn is_blank(saved: Saved) -> bool {
 
 impl Workspace {
     /// Imports what the first state of a page depends on.
-    pub(super) fn import_at_start(&mut self) {
+    pub(in crate::storage) fn import_at_start(&mut self) {
         if self.read(Scope::Tab, FREE_PLAY).is_none() {
             self.import_tab();
         }
@@ -86,7 +85,7 @@ impl Workspace {
 
     /// The document that free play resumes in a new tab. Until this release has noted one, it is
     /// that of versions 0.2.x.
-    pub(super) fn shared_free_play(&self) -> Option<String> {
+    pub(in crate::storage) fn shared_free_play(&self) -> Option<String> {
         self.read(Scope::Browser, FREE_PLAY).or_else(|| {
             let old_id = self.read(Scope::Browser, OLD_FREE_PLAY)?;
             Some(self.library.id_from_old(&old_id).unwrap_or_default())

@@ -3,10 +3,10 @@
 
 use dynamo_core::wire;
 
-use super::attempt::{HomeworkAttempt, Note};
-use super::store::Store;
 use crate::course::results::Results;
 use crate::course::study::Study;
+use crate::storage::homework::attempt::{HomeworkAttempt, Note};
+use crate::storage::homework::store::Store;
 use crate::storage::library::Scope;
 
 /// On the device: a line `ID JSON` for each lesson, the latest first.
@@ -15,7 +15,7 @@ const RESULTS: &str = "results";
 const FIELDS: &str = "exercise-fields";
 
 /// The ID of the attempt that has a student's work from those releases.
-pub(super) const EARLIER: &str = "earlier";
+pub(in crate::storage) const EARLIER: &str = "earlier";
 
 /// The name that a note had, if it had one of its own.
 fn old_name(note: Note, study: &Study, task: usize) -> Option<String> {
@@ -89,19 +89,19 @@ impl OldWork {
 }
 
 /// The ID and the results of each lesson on the device, the latest first.
-pub(super) fn results(store: &Store) -> Vec<(String, String)> {
+pub(in crate::storage) fn results(store: &Store) -> Vec<(String, String)> {
     let text = store.read(Scope::Browser, RESULTS).unwrap_or_default();
     let lines = text.lines().filter_map(|line| line.split_once(' '));
     lines.map(|(id, json)| (id.into(), json.into())).collect()
 }
 
 /// The results of one lesson on the device.
-pub(super) fn results_of(store: &Store, lesson: &str) -> Option<String> {
+pub(in crate::storage) fn results_of(store: &Store, lesson: &str) -> Option<String> {
     results(store).into_iter().find(|(id, _)| id == lesson).map(|(_, json)| json)
 }
 
 /// Adds the work on the device to an attempt, and again whenever an earlier release has changed it.
-pub(super) fn from_device(store: &mut Store, attempt: &HomeworkAttempt, study: &Study) {
+pub(in crate::storage) fn from_device(store: &mut Store, attempt: &HomeworkAttempt, study: &Study) {
     let mut work = OldWork::read(store, Scope::Browser, "", study);
     work.results = results_of(store, &study.id);
     let mut attempt = store.latest(attempt);
@@ -115,7 +115,7 @@ pub(super) fn from_device(store: &mut Store, attempt: &HomeworkAttempt, study: &
 
 /// Moves the work in the tab into an attempt, which the caller has to store. `prefix` names a host's
 /// student. Returns whether there was any.
-pub(super) fn from_tab(
+pub(in crate::storage) fn from_tab(
     store: &mut Store,
     prefix: &str,
     attempt: &mut HomeworkAttempt,
@@ -146,14 +146,14 @@ pub(super) fn from_tab(
 }
 
 /// The lesson with the problems that an embed has drawn in this tab.
-pub(super) fn with_drawn_problems(store: &Store, study: &Study) -> Option<Study> {
+pub(in crate::storage) fn with_drawn_problems(store: &Store, study: &Study) -> Option<Study> {
     let practice = study.practice.as_ref()?;
     let seed = store.read(Scope::Tab, &format!("seed.{}.{}", practice.set, practice.salt?))?;
     Some(study.with_seed(seed.parse().ok()?))
 }
 
 /// Erases the work on one lesson, which would otherwise be imported again.
-pub(super) fn erase_lesson(store: &mut Store, study: &Study) {
+pub(in crate::storage) fn erase_lesson(store: &mut Store, study: &Study) {
     for name in OldWork::read(store, Scope::Browser, "", study).names {
         store.remove(Scope::Browser, &name);
     }
@@ -165,7 +165,7 @@ pub(super) fn erase_lesson(store: &mut Store, study: &Study) {
 }
 
 /// Erases the work on the device, which would otherwise be imported again.
-pub(super) fn erase(store: &mut Store) {
+pub(in crate::storage) fn erase(store: &mut Store) {
     store.remove(Scope::Browser, RESULTS);
     store.remove_all(Scope::Browser, "attempt.");
     store.remove_all(Scope::Browser, "moves.");

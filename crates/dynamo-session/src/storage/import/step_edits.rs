@@ -5,10 +5,11 @@ use std::collections::BTreeMap;
 
 use dynamo_core::wire;
 
-use super::Workspace;
 use crate::document::unapplied::StepEdit;
 use crate::session::{Session, Stored};
-use crate::storage::library::{self, Scope};
+use crate::storage::library;
+use crate::storage::library::Scope;
+use crate::storage::workspace::Workspace;
 
 const OLD_EDIT: &str = "step.";
 /// Before an `OLD_EDIT` key: the text that was imported from it. The key itself stays for its
@@ -34,12 +35,9 @@ fn old_step_keys(session: &Session) -> Vec<String> {
 impl Workspace {
     /// Gives a document its old edits when the user turns to it. Examples and links had no ID, so
     /// an edit of theirs goes to the first one that has such a step.
-    pub(in crate::storage::workspace) fn import_step_edits(
-        &mut self,
-        mut session: Session,
-    ) -> Session {
+    pub(in crate::storage) fn import_step_edits(&mut self, mut session: Session) -> Session {
         let handle = session.handle();
-        if self.step_edits.imported.replace(handle) == Some(handle) {
+        if self.searched_for_edits.replace(handle) == Some(handle) {
             return session;
         }
         if session.document.is_lesson() || session.document.identity.is_presented {
@@ -61,9 +59,10 @@ impl Workspace {
                 && self.read(Scope::Tab, &mark).as_ref() != Some(&stored)
                 && let Some((is_value, text)) = stored.split_once('\n')
                 && let Some(index) = old_step_keys(&session).iter().position(|key| key == step_key)
+                && let Some(step) = session.document.step_id(index)
             {
                 let edit = StepEdit { text: text.into(), is_value: is_value == "true" };
-                session = session.reduce(Stored::OldStepEdit(index, edit));
+                session = session.reduce(Stored::StepEdit(step, Some(edit)));
                 self.library.storage.write(Scope::Tab, &mark, &stored);
             }
         }
