@@ -1,4 +1,4 @@
-//! What each surface offers: the page, an embed or a printout. `session/offers.rs` in
+//! What each surface offers: the page, an embed or a printout. `teaching/offers.rs` in
 //! `dynamo-session` has the same for each activity.
 //!
 //! The first row that applies decides. A figure's commands are the power buttons if the address has

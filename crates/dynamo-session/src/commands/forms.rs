@@ -1,4 +1,9 @@
 //! Turns typed form fields into commands, or into error messages.
+//!
+//! A new option of a request needs a field of [`RequestOptions`], a line in
+//! [`OperationForm::operation`], and a control in `web/src/request/options.rs`. If the put of a merge
+//! should have it too, add it to [`PutOptions`] and to `input/merging.rs`. An option that scripts lack
+//! begins in `OperationCommand` of `dynamo-sim`.
 
 use dynamo_core::{Change, Key, NodeId, Value};
 use dynamo_sim::script::{

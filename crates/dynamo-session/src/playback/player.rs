@@ -1,4 +1,8 @@
 //! The player: the current simulation time, and how it advances.
+//!
+//! Outside workloads, a schedule maps real time to simulation time (`player/schedule.rs`). It is a
+//! pure function of the run, the mode and what the viewer has seen. Events that the mode does not
+//! draw get no playback time (`player/schedule/highlights.rs`).
 
 mod authored;
 mod captions;

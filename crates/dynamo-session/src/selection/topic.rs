@@ -1,4 +1,9 @@
 //! The four modes of free play. Links and scripts store Merkle as a view, so it is no [`Mode`].
+//!
+//! A new mode needs a variant here, and its controls in `web/src/cluster/modes.rs`. One with a picture
+//! of its own also needs a variant of `Mode` and its views, both in `dynamo-analysis/src/overview`,
+//! and that picture in `dynamo-scene/src/stage.rs`. The compiler finds only the exhaustive matches,
+//! so also search for `Mode::Gossip` and `Topic::Gossip`.
 
 use dynamo_analysis::overview::Tab;
 use dynamo_core::Key;
