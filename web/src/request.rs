@@ -100,14 +100,14 @@ pub(crate) fn Write(props: &WriteProps) -> Html {
     };
     let state = use_request(&props.shown, turn, &props.form, reveal.setter());
     // "Copy to form" shows where the value has gone.
-    let on_edit = use_callback(
-        (state.on_edit.clone(), shows_fields.setter()),
-        |copied, (on_edit, shows_fields)| {
+    let on_copy_to_form = use_callback(
+        (state.on_copy_to_form.clone(), shows_fields.setter()),
+        |copied, (on_copy_to_form, shows_fields)| {
             shows_fields.set(true);
-            on_edit.emit(copied);
+            on_copy_to_form.emit(copied);
         },
     );
-    let state = &RequestState { on_edit, ..state };
+    let state = &RequestState { on_copy_to_form, ..state };
     let is_quorum_open = props.has_quorum_button() && !*shows_fields;
     let merge = if state.needs_read {
         None
@@ -242,12 +242,12 @@ impl Drawing<'_> {
 
     /// Some fields and buttons, followed by the options or by nothing.
     fn form(&self, pieces: Vec<Piece>, options: Html) -> Html {
-        let ask = self.state.ask.clone();
+        let submit = self.state.submit.clone();
         // Enter in Key submits the form, even if it has no button.
         let can_put = self.props.chosen.is_none_or(|chosen| chosen.has(Control::Put));
         let onsubmit = on_submit(move || {
             if can_put {
-                ask.emit(Verb::Put);
+                submit.emit(Verb::Put);
             }
         });
         html! {

@@ -351,7 +351,7 @@ fn a_step_that_is_looked_up_becomes_progress_only_once_the_reader_acts() {
     let reached = |session: &Session| session.results(session.document.study().unwrap()).step;
     let session = from_search("#lesson=gossip&step=3");
     assert_eq!((session.document.study().unwrap().step, reached(&session)), (2, 0));
-    assert_eq!(reached(&session.reduce(Action::Read(Reader::GoesOn))), 3);
+    assert_eq!(reached(&session.reduce(Action::Read(Reader::PlaysStep))), 3);
 }
 
 #[test]

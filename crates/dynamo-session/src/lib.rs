@@ -15,7 +15,7 @@
 //! | `Selection` | The mode, the key and the view that the user looks at |
 //! | `Document` | The open script, with its branches and its run |
 //! | `Overlays` | What is open over the run: the merge, a tool, an inspector, "Why?", a replay, a dialog |
-//! | `Playback` | The playhead, and those three. It adds commands to the script and plays them. |
+//! | `Playback` | The playhead, with the selection, the document and the overlays. It adds commands to the script and plays them. |
 //! | `Navigation` | Undo, and the documents that have been open |
 //! | `Teaching` | Grades, and the running presentation |
 //! | `Tour` | The reader's prediction |
@@ -28,16 +28,17 @@
 //!
 //! | Folder | Has |
 //! |---|---|
-//! | `words`, `tool`, `notices` | Texts, the list of tools, and the notice on screen |
+//! | `words`, `tool`, `notices` | Texts, the enum of tools, and the notice on screen |
 //! | `trace` | What a run says: its index, its problems, the order of its steps, and where playback stops |
-//! | `commands`, `request_form` | The commands that a form or a button gives |
+//! | `commands` | The commands that a form or a button gives, with the options of a request (`forms.rs`) |
+//! | `request_form` | `RequestForm` |
 //! | `status`, `merge` | What is wrong with the cluster, and which siblings can be merged |
 //! | `selection` | `Selection`, and the modes of free play (`Topic`) |
 //! | `tour`, `course` | The content of the tour and the examples; paging, exercises and grading of lessons |
 //! | `document`, `overlays`, `playback` | Their owners |
 //! | `viewing` | Actions that only change what is shown, such as selecting and "Why?" |
 //! | `navigation`, `teaching` | Their owners |
-//! | `input` | Actions that change the script, each as one step of Undo |
+//! | `input` | Actions that change the script, each as one step of Undo: commands, the put of a merge, adopting a replay |
 //! | `touring` | `Tour` |
 //! | `session` | The reducer, and what the page reads |
 //! | `storage` | Stored documents and homework. `import` reads those of earlier releases. |

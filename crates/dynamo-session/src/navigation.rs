@@ -49,7 +49,7 @@ impl Navigation {
         self.earlier.tour
     }
 
-    /// Changes when the user turns to another document. A new cluster or an edit is not another one.
+    /// Changes when the user turns to another document. A new cluster, an edit and Undo do not count.
     pub(crate) fn visit(&self) -> u32 {
         self.visits
     }
@@ -59,7 +59,7 @@ impl Navigation {
         self.replacements
     }
 
-    /// Changes with each of those replacements, and with each change that can be undone.
+    /// Changes with [`Navigation::replacements`], and with each change that can be undone.
     pub(crate) fn changes(&self) -> u32 {
         self.changes
     }

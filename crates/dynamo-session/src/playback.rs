@@ -63,7 +63,6 @@ pub struct Playback {
     keeps_arrangement: bool,
     /// The document that is under "Add steps".
     adding_to: Option<Handle>,
-    /// How often the run has been replaced by anything but an added command.
     rewrites: u32,
 }
 
@@ -161,7 +160,7 @@ impl Playback {
         self.player.playhead()
     }
 
-    /// Whether traffic without a set end is running.
+    /// Whether the playhead is within traffic that has no set end, even while it is paused.
     pub fn is_live(&self) -> bool {
         self.player.is_live(&self.document.run)
     }
@@ -201,7 +200,7 @@ impl Playback {
         self.document.run.index().steps.current(self.playhead())
     }
 
-    /// Changes whenever the run is replaced by anything but an added command.
+    /// How many calls of `rewrite` have replaced the user's run.
     pub(crate) fn rewrites(&self) -> u32 {
         self.rewrites
     }
@@ -228,7 +227,8 @@ impl Playback {
         &mut self.notices
     }
 
-    /// The document, for a change that replaces no run. Any other goes through `rewrite`.
+    /// The document. A caller that replaces a run has to drop the references to its events, as
+    /// `rewrite` does.
     pub(crate) fn document_mut(&mut self) -> &mut Document {
         Rc::make_mut(&mut self.parts.document)
     }
@@ -271,7 +271,7 @@ impl Playback {
     }
 
     /// Applies a change completely, or else says why it fails and changes nothing.
-    fn attempt(&mut self, change: impl FnOnce(&mut Playback) -> Result<(), Refusal>) {
+    fn apply_or_roll_back(&mut self, change: impl FnOnce(&mut Playback) -> Result<(), Refusal>) {
         let before = self.clone();
         if let Err(refusal) = change(self) {
             *self = before;

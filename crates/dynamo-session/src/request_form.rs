@@ -5,7 +5,7 @@ use dynamo_core::Key;
 
 use crate::commands::forms::RequestOptions;
 
-/// The draft of a request. It starts afresh when the user turns to another document.
+/// The draft of a request. It starts afresh when the user opens another document.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct RequestForm {
     key: Option<String>,
@@ -46,7 +46,7 @@ pub enum FormChange {
     Value(Option<EnteredValue>),
     /// Sets the fields under "More options".
     Options(RequestOptions),
-    /// Forgets all that was entered.
+    /// Forgets all that was entered, and the chosen client.
     Clear,
 }
 

@@ -128,11 +128,11 @@ impl Session {
         let keeps_layers = action.keeps_layers();
         let goes_back = action.goes_back();
 
-        let mut next = self.interrupted(action.interrupts());
+        let mut next = self.copy_for_action(action.interrupts());
         if action.is_control() {
             action = next.redirect_or_close_replay(action);
         }
-        let outcome = next.attempt(action);
+        let outcome = next.apply_or_roll_back(action);
         if preparation::is_interrupted() {
             return (self.clone(), Err(Refusal::Interrupted));
         }
@@ -144,7 +144,7 @@ impl Session {
             && next.has_left_lecture(self)
         {
             // The lesson is put aside as its reader has left it, without the presented solution.
-            let mut ended = self.interrupted(Interrupts::Playback);
+            let mut ended = self.copy_for_action(Interrupts::Playback);
             ended.teaching.end_lecture(&mut ended.playback, &mut ended.navigation);
             return ended.finish(self).reduce_with_outcome(action);
         }
@@ -159,7 +159,7 @@ impl Session {
     }
 
     /// The copy with which every change begins.
-    fn interrupted(&self, interrupts: Interrupts) -> Session {
+    fn copy_for_action(&self, interrupts: Interrupts) -> Session {
         let mut next = self.clone();
         if interrupts >= Interrupts::Search {
             next.playback.set_search(None);
@@ -171,7 +171,7 @@ impl Session {
     }
 
     /// Applies an action completely, or else says why it fails and changes nothing.
-    fn attempt(&mut self, action: Action) -> Result<(), Refusal> {
+    fn apply_or_roll_back(&mut self, action: Action) -> Result<(), Refusal> {
         let before = self.clone();
         let outcome = self.apply(action);
         if let Err(refusal) = &outcome {

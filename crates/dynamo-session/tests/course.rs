@@ -24,7 +24,7 @@ fn at(name: &str, step: usize) -> Session {
 }
 
 fn played(name: &str, step: usize) -> Session {
-    after(&at(name, step), Action::Read(Reader::GoesOn))
+    after(&at(name, step), Action::Read(Reader::PlaysStep))
 }
 
 fn next(progress: &Progress) -> String {

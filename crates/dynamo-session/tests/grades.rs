@@ -111,7 +111,8 @@ fn a_problem_has_no_run_until_it_is_answered() {
     let is_empty = |it: &Session| it.document.run.get().script().lines.is_empty();
     let mut session = opened(&study, 0);
     for (step, task) in study.tasks.iter().enumerate() {
-        session = read(&session, [Reader::Turns(step), Reader::GoesOn]).reduce(Transport::Toggle);
+        session =
+            read(&session, [Reader::Turns(step), Reader::PlaysStep]).reduce(Transport::Toggle);
         assert!(session.is_asking() && is_empty(&session) && !session.player.is_playing());
         assert_eq!(session.document.study().map(|it| it.step), Some(step));
         let response = if step == 0 { "n1; n1".into() } else { task.solution.clone() };

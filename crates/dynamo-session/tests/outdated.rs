@@ -24,7 +24,7 @@ fn finish(mut session: Session) -> Session {
         session = session.reduce(Action::Read(Reader::Turns(step)));
         session = match session.document.study().expect("a lesson").is_at_exercise() {
             true => after(&session, submitted("c1 get basket")),
-            false => after(&session, Action::Read(Reader::GoesOn)),
+            false => after(&session, Action::Read(Reader::PlaysStep)),
         };
         // Generated steps play on to the next written one.
         let open = session.document.study().expect("a lesson").step;

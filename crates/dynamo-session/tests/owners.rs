@@ -70,8 +70,8 @@ fn navigation_returns_to_a_change_and_to_a_document() {
     navigation.play_example(&mut playback, RUNS[0]).expect("an example");
     navigation.return_to_own(&mut playback);
     assert_eq!(commands(&playback), 1);
-    while navigation.can_travel(&playback, Way::Back) {
-        navigation.travel(&mut playback, Way::Back);
+    while navigation.can_undo_or_redo(&playback, Way::Back) {
+        navigation.undo_or_redo(&mut playback, Way::Back);
     }
     assert!(playback.is_own() && commands(&playback) == 0);
 }

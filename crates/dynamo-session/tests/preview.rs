@@ -46,7 +46,7 @@ fn every_lesson_plays_as_usual_up_to_its_first_exercise() {
         for step in 0..first {
             let [whole, preview] = [&whole, &preview].map(|session| {
                 let session = session.reduce(Action::Read(Reader::Turns(step)));
-                session.reduce(Action::Read(Reader::GoesOn)).reduce(Jump::ToResult)
+                session.reduce(Action::Read(Reader::PlaysStep)).reduce(Jump::ToResult)
             });
             assert_eq!(preview.playhead(), whole.playhead(), "{} {step}", entry.name);
             assert_eq!(preview.caption(), whole.caption(), "{} {step}", entry.name);
@@ -65,8 +65,8 @@ fn nothing_leads_past_the_exercise_or_to_its_solution() {
     let preview = turned_to_end(&whole).reduce(Navigate::Preview);
     let ways = [
         Action::Undo,
-        Action::Read(Reader::Continues),
-        Action::Read(Reader::GoesOn),
+        Action::Read(Reader::PressesNext),
+        Action::Read(Reader::PlaysStep),
         Action::Read(Reader::GivesUp),
         Action::Read(Reader::Turns(exercise + 1)),
         Transport::Page(Way::Forward).into(),

@@ -147,7 +147,7 @@ impl Drawing<'_> {
         let response = results.responses.get(&task).map_or("", String::as_str);
         let result =
             problem::result(problem, response, results.right.contains(&task), self.points());
-        let replay = tag::button("button", "Replay", self.reader(Reader::GoesOn));
+        let replay = tag::button("button", "Replay", self.reader(Reader::PlaysStep));
         let next = main_button(self.dispatch, step, study, true, false);
         Some(self.framed(
             html! { <>{ title }{ result }</> },
@@ -327,11 +327,11 @@ fn main_button(
     let has_to_predict = !is_over && !step.prediction.is_empty() && study.prediction.is_none();
     let (name, reader) = match &step.act {
         _ if study.is_at_preview_end() => return html! {},
-        _ if is_over => ("Next", Reader::Continues),
+        _ if is_over => ("Next", Reader::PressesNext),
         Act::Goal(_) => return html! {},
         // The options take its place.
         _ if has_to_predict => return html! {},
-        _ => ("See what happens", Reader::GoesOn),
+        _ => ("See what happens", Reader::PlaysStep),
     };
     // Not `disabled`, which would drop the keyboard focus while the step plays.
     let is_waiting = is_playing && !is_over;

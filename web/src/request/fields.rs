@@ -32,15 +32,15 @@ pub(crate) fn has_long_value(state: &RequestState) -> bool {
 /// The fields and the buttons. Nothing here depends on the moment, so it rests while time passes.
 #[component]
 pub(crate) fn Request(RequestProps { pieces, state, is_main }: &RequestProps) -> Html {
-    let RequestState { known, client, key, value, replaced, errors, ask, .. } = state;
+    let RequestState { known, client, key, value, replaced, errors, submit, .. } = state;
     let has = |piece| pieces.contains(&piece);
     let ValueField { text: value, length, is_open, on_open, on_input, .. } = value.clone();
     let warning = replaced.as_ref().map(|siblings| format!("Put replaces {siblings}"));
     let button = |name: &'static str, verb: Verb, is_main: bool| {
-        let onclick = ask.reform(move |_: MouseEvent| verb);
+        let onclick = submit.reform(move |_: MouseEvent| verb);
         tag::command_button(if is_main { "button is-main" } else { "button" }, name, onclick)
     };
-    let put = ask.clone();
+    let put = submit.clone();
     let onkeydown = on_enter(move || put.emit(Verb::Put));
     // The field may show only a line or two, which should be the first.
     let onblur = |_| find("#put-value").iter().for_each(|field| field.set_scroll_top(0));

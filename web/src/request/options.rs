@@ -60,8 +60,7 @@ pub(crate) fn Options(props: &OptionsProps) -> Html {
     let toggle_forgets = change(|options, _| options.forgets = !options.forgets);
     let forgets = move |_: Event| toggle_forgets(String::new());
     // Folded options still apply.
-    let is_set = options.forgets
-        || [&options.via, &options.r, &options.w].iter().any(|text| !text.is_empty());
+    let is_set = *options != RequestOptions::default();
     html! {
         <details class={classes!("more", is_set.then_some("is-set"))} open={*is_open}>
             <summary title="More options"><span>{ "More options" }</span></summary>

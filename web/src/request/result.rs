@@ -17,7 +17,7 @@ use crate::request::dropped::Dropped;
 /// in place of both.
 pub(crate) fn result(shown: &Shown, state: &RequestState, can_fold: bool, before: Html) -> Html {
     if state.needs_read {
-        return read_first(state.client, state.options.forgets, state.ask.reform(|_| Verb::Get));
+        return read_first(state.client, state.options.forgets, state.submit.reform(|_| Verb::Get));
     }
     // In the other modes, the stage shows the result of a batch or a membership change.
     let has_answer = shown.mode == Mode::Key && !can_fold
@@ -25,7 +25,7 @@ pub(crate) fn result(shown: &Shown, state: &RequestState, can_fold: bool, before
     html! {
         <>
             { before }
-            if has_answer { <Answer shown={shown.clone()} client={state.client} on_edit={state.on_edit.clone()} /> }
+            if has_answer { <Answer shown={shown.clone()} client={state.client} on_edit={state.on_copy_to_form.clone()} /> }
         </>
     }
 }

@@ -38,14 +38,14 @@ pub(crate) struct RequestState {
     /// Whether the last press was a delete whose client has to read first.
     pub needs_read: bool,
     /// Sends a request.
-    pub ask: Callback<Verb>,
+    pub submit: Callback<Verb>,
     /// Copies a value that a client has read into the form.
-    pub on_edit: Callback<(ClientId, String)>,
+    pub on_copy_to_form: Callback<(ClientId, String)>,
 }
 
 /// A delete that lacked its context. Any other action withdraws the offer to read.
 #[derive(PartialEq)]
-struct Unread {
+struct DeleteWithoutContext {
     run: SharedRun,
     client: ClientId,
     key: String,
@@ -75,7 +75,7 @@ pub(crate) fn use_request(
     let entered =
         OperationForm { key: key.clone(), value: value.text.clone(), options: options.clone() };
     let draft = Draft::new(turn, client, entered);
-    let unread = use_state_eq(|| None::<Unread>);
+    let unread = use_state_eq(|| None::<DeleteWithoutContext>);
     let needs_read = unread.as_ref().is_some_and(|unread| {
         unread.run.is_same_run(&shown.run) && unread.client == client && unread.key == key
     });
@@ -90,8 +90,8 @@ pub(crate) fn use_request(
         replaced: draft.replaced.clone(),
         had_wrong_option,
         needs_read,
-        ask: use_ask(draft, receivers),
-        on_edit: use_edit(&on_client, &value),
+        submit: use_submit(draft, receivers),
+        on_copy_to_form: use_copy_to_form(&on_client, &value),
         client,
         on_client,
         key,
@@ -165,13 +165,13 @@ fn use_errors(
 /// The state that a press changes.
 struct Receivers {
     errors: UseStateSetter<OperationErrors>,
-    unread: UseStateSetter<Option<Unread>>,
+    unread: UseStateSetter<Option<DeleteWithoutContext>>,
     reveal: UseStateSetter<bool>,
     on_request: Callback<Verb>,
 }
 
 #[hook]
-fn use_ask(draft: Draft, receivers: Receivers) -> Callback<Verb> {
+fn use_submit(draft: Draft, receivers: Receivers) -> Callback<Verb> {
     let dispatch = use_dispatch();
     use_callback(draft, move |verb: Verb, draft| {
         let Receivers { errors, unread, reveal, on_request } = &receivers;
@@ -191,7 +191,11 @@ fn use_ask(draft: Draft, receivers: Receivers) -> Callback<Verb> {
             Submission::NeedsRead => {
                 accept();
                 let run = session.document.run.clone();
-                unread.set(Some(Unread { run, client: draft.client, key: draft.form.key.clone() }));
+                unread.set(Some(DeleteWithoutContext {
+                    run,
+                    client: draft.client,
+                    key: draft.form.key.clone(),
+                }));
             }
             Submission::NeedsValue(advice) => dispatch.dispatch(Action::Fail(advice)),
             Submission::Invalid(wrong) => {
@@ -203,7 +207,10 @@ fn use_ask(draft: Draft, receivers: Receivers) -> Callback<Verb> {
 }
 
 #[hook]
-fn use_edit(on_client: &Callback<ClientId>, value: &ValueField) -> Callback<(ClientId, String)> {
+fn use_copy_to_form(
+    on_client: &Callback<ClientId>,
+    value: &ValueField,
+) -> Callback<(ClientId, String)> {
     use_callback(
         (on_client.clone(), value.on_input.clone()),
         |(id, text), (on_client, on_input)| {

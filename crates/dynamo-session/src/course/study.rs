@@ -67,9 +67,9 @@ pub enum Reader {
     /// Submits a response to the question or problem with this task number.
     Answers(usize, String),
     /// Lets the run go on to the event of the step, or replays an answered problem.
-    GoesOn,
+    PlaysStep,
     /// Leaves a step that is over. An interlude that follows plays at once.
-    Continues,
+    PressesNext,
     /// Turns to a step.
     Turns(usize),
     /// Asks for a tip.

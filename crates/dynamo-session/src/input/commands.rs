@@ -39,7 +39,7 @@ pub(super) fn submit(
         wait_for_membership(playback);
     }
     if let Some(request) = command.request() {
-        playback.wait_for_client(request.client);
+        playback.skip_to_response(request.client);
     }
     match order::just_given(&playback.document.run, playback.playhead(), &command) {
         Some(moment) => playback.play_existing(&command, moment),
@@ -61,7 +61,7 @@ pub(super) fn submit_request(
     mut request: OperationCommand,
 ) -> Result<(), Refusal> {
     if !playback.document.is_lesson() {
-        playback.wait_for_client(request.request.client);
+        playback.skip_to_response(request.request.client);
         let view = playback.view();
         if let Some(cut) = routing::confine(&view, request.request.client, request.via) {
             return submit_stages(
@@ -79,7 +79,7 @@ pub(super) fn submit_request(
 pub(crate) fn lacks_context(playback: &Playback, mut delete: OperationCommand) -> bool {
     let mut turn = playback.clone();
     turn.go_to_turn();
-    turn.wait_for_client(delete.request.client);
+    turn.skip_to_response(delete.request.client);
     let run = &turn.document.run;
     delete.request.operation = run.get().script().next_operation(delete.request.client);
     let request = Some(delete.request);

@@ -17,7 +17,7 @@ pub(super) fn take_step(
     step: MerkleStep,
 ) -> Result<(), Refusal> {
     playback.skip_past_requests();
-    playback.wait_for_repair();
+    playback.skip_past_repair();
     let Some(key) = playback.preset_key() else { return Ok(()) };
     let run = playback.document.run.clone();
     let view = playback.view();

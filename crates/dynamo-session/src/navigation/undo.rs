@@ -10,7 +10,7 @@ use crate::selection::Selection;
 use crate::trace::order::Way;
 
 impl Navigation {
-    /// Records the state before a change of the document.
+    /// Records the state before a change of the document. That ends Redo, and clears the notice.
     pub(crate) fn checkpoint(&mut self, playback: &mut Playback) {
         Rc::make_mut(&mut self.earlier.history).record(playback.snapshot(), self.earlier.own);
         self.note_change();
@@ -45,7 +45,7 @@ impl Navigation {
     }
 
     /// Whether there is something to undo (`Way::Back`) or to redo.
-    pub(crate) fn can_travel(&self, playback: &Playback, way: Way) -> bool {
+    pub(crate) fn can_undo_or_redo(&self, playback: &Playback, way: Way) -> bool {
         let Some(step) = self.earlier.history.nearest(way) else { return false };
         // Undo takes back what the reader sees, and turning a page would look like taking back an
         // answer.
@@ -56,7 +56,7 @@ impl Navigation {
     }
 
     /// Undoes (`Way::Back`) or redoes the nearest change, and says which one that is.
-    pub(crate) fn travel(&mut self, playback: &mut Playback, way: Way) {
+    pub(crate) fn undo_or_redo(&mut self, playback: &mut Playback, way: Way) {
         let history = Rc::make_mut(&mut self.earlier.history);
         let Some(step) = history.travel(way, playback.snapshot(), self.earlier.own) else { return };
         let left = playback.clone();
@@ -79,8 +79,9 @@ impl Navigation {
     }
 }
 
-/// The open panels and the mode are no change of a document, so they stay as they were `left`. Only
-/// the key is that of the restored state, and in another document the mode too.
+/// Keeps the tool, the view and the mode as they were `left`, because they are no change of a
+/// document. The inspector and "Why?" close. The key is that of the restored state, and so is the
+/// mode if that state has another script.
 fn keep_screen(playback: &mut Playback, left: &Playback) {
     let mut kept = Selection::clone(&left.selection);
     if playback.document.opened != left.document.opened {

@@ -1,8 +1,9 @@
 //! Which dialog is open.
 //!
 //! A new dialog needs a variant of [`DialogKind`], an arm in `web/src/page/dialogs.rs` that draws it,
-//! and a control that calls `Dispatch::open_dialog`. Back, Forward and Escape then work. What is typed
-//! there outlasts it only if it is in `store/dialog_drafts.rs`.
+//! and a control that opens it: a line in `web/src/page/tool_list.rs`, or any call of
+//! `Dispatch::open_dialog`. Back, Forward and Escape then work. What is typed there
+//! outlasts it only if it is in `store/dialog_drafts.rs`.
 
 use std::rc::Rc;
 

@@ -137,7 +137,7 @@ impl Overlays {
         Some(self.set_step(Some(index), moment.map_or(now, |moment| moment.max(run.start()))))
     }
 
-    /// The step that a key leads to. Steps follow their list, even backwards in time.
+    /// The index of the next or the previous step. Steps follow their list, even backwards in time.
     pub(crate) fn adjacent_why_step(
         &self,
         run: &SharedRun,
@@ -155,7 +155,7 @@ impl Overlays {
     }
 
     /// Completes the draft of a story. Its confirmed causes are new steps, so the selected one is
-    /// found again.
+    /// found again. Returns the moment of that step, unless the playhead should stay.
     pub(crate) fn confirm_story(
         &mut self,
         run: &SharedRun,

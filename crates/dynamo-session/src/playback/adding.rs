@@ -12,7 +12,7 @@ impl Playback {
         if let Some(step) = after.filter(|_| !is_there) {
             self.go_to_step(step);
         }
-        self.wait_for_repair();
+        self.skip_past_repair();
         self.overlays_mut().close_tool();
         self.resume_adding();
     }

@@ -19,7 +19,8 @@ use crate::trace::stops::{self, Awaited, Stop};
 use crate::trace::{cluster, hold, order, problems};
 
 impl Playback {
-    /// Gives the first of these stages, and plays to the result of all of them.
+    /// Gives the first of these stages, and plays to the result of all of them. What remains of an
+    /// earlier action comes after that first stage.
     pub(crate) fn start_action(&mut self, stages: Vec<Vec<Command>>) -> Result<(), Refusal> {
         let mut stages = stages.into_iter();
         let first = stages.next().unwrap_or_default();
@@ -68,7 +69,7 @@ impl Playback {
                     self.show_traffic();
                 }
             }
-            self.insert(command)?;
+            self.add_at_playhead(command)?;
         }
         if last_kind.is_some() {
             self.remember_arrangement();
@@ -102,13 +103,13 @@ impl Playback {
 
     /// Adds a command exactly as it is written. No time passes.
     pub(crate) fn add_verbatim(&mut self, command: Command) -> Result<(), Refusal> {
-        self.insert(command)?;
+        self.add_at_playhead(command)?;
         self.parts.player.jump(self.playhead());
         Ok(())
     }
 
     /// Adds a command at the current moment, and shows what it does at once.
-    fn insert(&mut self, command: Command) -> Result<(), Refusal> {
+    fn add_at_playhead(&mut self, command: Command) -> Result<(), Refusal> {
         let at = self.playhead();
         let before = self.clone();
         self.add_commands(vec![(at, command.clone())])?;
@@ -151,7 +152,8 @@ impl Playback {
         Ok(())
     }
 
-    /// Goes to a free time between two steps, and returns the turns of the later steps.
+    /// Goes to a free time between two steps, and returns the order of the later steps, which
+    /// `delay_later_steps` needs to keep it.
     pub(crate) fn make_room(&mut self, span: Duration) -> Result<Vec<Turn>, Refusal> {
         let now = self.playhead();
         let (free, turns) = self.rewrite(|document| document.make_room(now, span))?;
@@ -211,7 +213,7 @@ impl Playback {
         if let Some(commands) = queue.pop_front() {
             // A later stage does not take the focus from a key that the user has typed meanwhile.
             let typed = self.selection.focus.clone().filter(|_| self.selection.is_typed);
-            self.attempt(|playback| playback.start_stage(commands, queue));
+            self.apply_or_roll_back(|playback| playback.start_stage(commands, queue));
             if let Some(key) = typed {
                 self.change_selection(|selection| selection.type_key(key));
             }
@@ -261,9 +263,9 @@ impl Playback {
         self.move_to(self.document.after_requests(self.playhead()));
     }
 
-    /// A client waits for its own response, so that it does not conflict with itself. In a lesson it
-    /// waits for those of the others, too, and a compound action needs its clients until it ends.
-    pub(crate) fn wait_for_client(&mut self, client: ClientId) {
+    /// Skips to where a client has its last response, so that it does not conflict with itself. In a
+    /// lesson, all clients have theirs by then. A compound action needs its clients until it ends.
+    pub(crate) fn skip_to_response(&mut self, client: ClientId) {
         if self.player.has_stages() {
             self.skip_to_result();
         } else if !self.document.is_lesson() {
@@ -275,8 +277,9 @@ impl Playback {
         }
     }
 
-    /// After its last step, a repair still compares with other peers, and would undo a new fault.
-    pub(crate) fn wait_for_repair(&mut self) {
+    /// Skips to the end of a manual repair. After its last step it still compares with other peers,
+    /// and would undo a new fault.
+    pub(crate) fn skip_past_repair(&mut self) {
         let now = self.playhead();
         let run = self.document.run.clone();
         let steps = &run.index().steps;

@@ -1,9 +1,14 @@
 //! The four modes of free play. Links and scripts store Merkle as a view, so it is no [`Mode`].
 //!
-//! A new mode needs a variant here, and its controls in `web/src/cluster/modes.rs`. One with a picture
-//! of its own also needs a variant of `Mode` and its views, both in `dynamo-analysis/src/overview`,
-//! and that picture in `dynamo-scene/src/stage.rs`. The compiler finds only the exhaustive matches,
-//! so also search for `Mode::Gossip` and `Topic::Gossip`.
+//! A new mode needs a variant of [`Topic`], and its controls in `web/src/cluster/modes.rs` and, for
+//! an embed, `bar.rs` beside it. The names of all modes are listed by hand in `web/publish/embed.d.ts`
+//! and in an error of `dynamo-lessons/src/live_view.rs`. `playback/commands.rs` says which modes stay
+//! when traffic starts.
+//!
+//! One with a picture of its own also needs a variant of `Mode` (`dynamo-analysis/src/overview.rs`),
+//! its views (`overview/tab.rs`), a variant of `Overview` with its caption
+//! (`dynamo-explain/src/phrases/overview.rs`), and the picture (`dynamo-scene/src/stage/overview/`).
+//! The compiler then leads to about ten more matches, but not to comparisons: search for `::Gossip`.
 
 use dynamo_analysis::overview::Tab;
 use dynamo_core::Key;

@@ -199,7 +199,7 @@ impl Session {
             Action::Touring(action) => tour.apply(playback, navigation, action)?,
             Action::Read(action) => {
                 attempt::take_up_step(playback);
-                teaching.read(playback, navigation, action);
+                teaching.apply_reader_action(playback, navigation, action);
             }
             Action::Presenting(action) => teaching.present(playback, navigation, action),
             Action::Author(action) => self.author(action)?,
@@ -214,8 +214,8 @@ impl Session {
                 Rc::make_mut(form).apply(change);
             }
             Action::Reopen(layers, moment) => self.reopen(layers, moment),
-            Action::Undo => self.travel(Way::Back),
-            Action::Redo => self.travel(Way::Forward),
+            Action::Undo => self.undo_or_redo(Way::Back),
+            Action::Redo => self.undo_or_redo(Way::Forward),
             Action::AvoidRace => self.avoid_race()?,
             Action::Say(text) => playback.notices_mut().say(text),
             Action::Fail(text) => playback.notices_mut().say_error(text),

@@ -164,7 +164,7 @@ impl Session {
             if let Some(why) = &layers.why {
                 self.playback.move_to(why.return_moment(&self.playback.document.run));
             }
-            _ = self.attempt(Action::Merge(Merge::Open(read)));
+            _ = self.apply_or_roll_back(Action::Merge(Merge::Open(read)));
         }
         let playback = &mut self.playback;
         if let Some(tool) = layers.tool {

@@ -101,22 +101,22 @@ impl Session {
         // One press too many would show the hall where the author last was, such as a solution.
         let leads_to_source = self.is_slide_copy()
             && self.navigation.document_before_change() == self.presentation().source();
-        !leads_to_source && self.navigation.can_travel(&self.playback, Way::Back)
+        !leads_to_source && self.navigation.can_undo_or_redo(&self.playback, Way::Back)
     }
 
     /// Whether there is something to redo.
     pub fn can_redo(&self) -> bool {
-        self.navigation.can_travel(&self.playback, Way::Forward)
+        self.navigation.can_undo_or_redo(&self.playback, Way::Forward)
     }
 
     /// Applies Undo (`Way::Back`) or Redo.
-    pub(super) fn travel(&mut self, way: Way) {
+    pub(super) fn undo_or_redo(&mut self, way: Way) {
         let (is_possible, refusal) = match way {
             Way::Back => (self.can_undo(), "Nothing to undo."),
             Way::Forward => (self.can_redo(), "There is nothing to redo."),
         };
         if is_possible {
-            self.navigation.travel(&mut self.playback, way);
+            self.navigation.undo_or_redo(&mut self.playback, way);
         } else {
             self.playback.notices_mut().say_briefly(refusal);
         }

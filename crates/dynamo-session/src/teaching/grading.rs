@@ -59,7 +59,7 @@ impl Teaching {
         playback.document_mut().change_study(&|study| study.prediction = None);
         // Otherwise a solution on screen would earn its point at once.
         if playback.document.exercise().is_some() {
-            self.read(playback, navigation, Reader::StartsOver);
+            self.apply_reader_action(playback, navigation, Reader::StartsOver);
         }
         self.load_problem(playback, navigation);
     }

@@ -46,7 +46,7 @@ impl Teaching {
         navigation.forget_undo();
     }
 
-    /// Ends the open lesson, and each later one, at its first graded task; see
+    /// Cuts this and every later lesson off at its first graded task; see
     /// `course/study/preview.rs`.
     pub(crate) fn begin_preview(&mut self, playback: &mut Playback, navigation: &mut Navigation) {
         self.is_previewing = true;
@@ -181,7 +181,8 @@ impl Teaching {
         playback.play_to(end);
     }
 
-    pub(crate) fn read(
+    /// Applies what the reader of the open lesson does.
+    pub(crate) fn apply_reader_action(
         &mut self,
         playback: &mut Playback,
         navigation: &mut Navigation,
@@ -212,11 +213,11 @@ impl Teaching {
                 playback.document_mut().change_study(&|open| open.hints += 1);
                 self.grade(&study, &|results| results.note_hints(step + 1, study.hints + 1));
             }
-            Reader::GoesOn => self.play_step(playback, navigation),
-            Reader::Continues if self.is_lecture() => {
-                self.read(playback, navigation, Reader::Turns(step + 1));
+            Reader::PlaysStep => self.play_step(playback, navigation),
+            Reader::PressesNext if self.is_lecture() => {
+                self.apply_reader_action(playback, navigation, Reader::Turns(step + 1));
             }
-            Reader::Continues => {
+            Reader::PressesNext => {
                 self.turn(playback, navigation, &study, paging::next_button(&study))
             }
             Reader::Turns(step) if self.is_lecture() => {

@@ -109,8 +109,10 @@ fn back_to_earlier_run(playback: &mut Playback, navigation: &mut Navigation) {
     let opened = playback.document.opened;
     let mut earlier = playback.clone();
     let mut earlier_navigation = navigation.clone();
-    while earlier.document.opened == opened && earlier_navigation.can_travel(&earlier, Way::Back) {
-        earlier_navigation.travel(&mut earlier, Way::Back);
+    while earlier.document.opened == opened
+        && earlier_navigation.can_undo_or_redo(&earlier, Way::Back)
+    {
+        earlier_navigation.undo_or_redo(&mut earlier, Way::Back);
     }
     if earlier.chapter().is_none() || earlier.document.opened == opened {
         return;

@@ -100,7 +100,7 @@ fn a_student_solves_it_their_own_way_and_continues_from_the_solution() {
     let mut it = student(&list.document.markdown());
     for (step, label) in ["put", "set R", "put"].into_iter().enumerate() {
         assert!(!it.reading().is_step_over(), "{label}");
-        it = read(&it, Reader::GoesOn);
+        it = read(&it, Reader::PlaysStep);
         assert_eq!(it.playhead(), list.reduce(Transport::GoTo(step)).playhead());
         // It has no text, and so leads on to the prediction.
         assert_eq!(it.reading().awaits_prediction(), label == "set R");

@@ -74,7 +74,7 @@ fn built_in_lessons_and_those_without_any_text_keep_their_pages() {
 fn generated_steps_play_in_one_go_and_stop_before_the_prediction() {
     let start = at(HOMEWORK, 0);
     assert!(!start.player.is_playing());
-    let mut session = start.reduce(Action::Read(Reader::GoesOn));
+    let mut session = start.reduce(Action::Read(Reader::PlaysStep));
     let mut steps = vec![step(&session)];
     while session.player.is_playing() {
         session = session.reduce(Clock::Tick(20.0));
@@ -85,7 +85,7 @@ fn generated_steps_play_in_one_go_and_stop_before_the_prediction() {
     let playing = start.reduce(Transport::Toggle);
     for asked in [
         session,
-        read(&start, Reader::GoesOn),
+        read(&start, Reader::PlaysStep),
         after(&start, Transport::Toggle),
         playing.reduce(Transport::Page(Way::Forward)),
         playing.reduce(Transport::Advance(Way::Forward)),
@@ -99,13 +99,13 @@ fn generated_steps_play_in_one_go_and_stop_before_the_prediction() {
 #[test]
 fn the_last_generated_steps_play_after_the_exercise_and_results_keep_their_numbers() {
     let homework = study(HOMEWORK);
-    let exercise = read(&read(&at(HOMEWORK, 3), Reader::Predicts(vec![0])), Reader::Continues);
+    let exercise = read(&read(&at(HOMEWORK, 3), Reader::Predicts(vec![0])), Reader::PressesNext);
     assert_eq!(step(&exercise), 4);
-    let end = read(&read(&exercise, Reader::GivesUp), Reader::Continues);
+    let end = read(&read(&exercise, Reader::GivesUp), Reader::PressesNext);
     assert_eq!((step(&end), end.playhead()), (8, homework.ends(8)));
     assert_eq!((end.results(&homework).step, &end.results(&homework).wrong[..]), (9, &[5][..]));
     assert_eq!(homework.tasks[0].id, "exercise-5");
-    let review = read(&end, Reader::Continues);
+    let review = read(&end, Reader::PressesNext);
     assert!(review.is_text_only());
     let mut session = review;
     for expected in [4, 3, 0] {
@@ -126,7 +126,7 @@ fn a_link_opens_its_own_step_at_rest_and_the_time_bar_moves_among_generated_ones
     let late = at(HOMEWORK, 0).reduce(Transport::Seek(homework.ends(2)));
     assert_eq!(step(&late), 2);
     assert_eq!(step(&late.reduce(Transport::Rewind)), 0);
-    assert_eq!(step(&read(&late, Reader::Continues)), 3);
+    assert_eq!(step(&read(&late, Reader::PressesNext)), 3);
 }
 
 #[test]
