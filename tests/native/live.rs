@@ -71,6 +71,7 @@ fn a_setting_has_one_name_and_one_form_in_setup_and_in_set() {
             "client-zones",
             "latencies",
             "zone-delay",
+            "zone-delays",
             "disk-write",
             "disk-read",
             "deadline",

@@ -9,7 +9,7 @@
   const STILL = 120;
   /** The fields of a `setup` line. */
   const SETTINGS = `nodes n r w mode not-found coordinator driven ring-poll-every seed names scale positions key-positions
-    strategy tokens partitions weights zones client-zones latency zone-latency latencies loss copies zone-delay disk-write
+    strategy tokens partitions weights zones client-zones latency zone-latency latencies loss copies zone-delay zone-delays disk-write
     disk-read client-timeout retries answer-within deadline read-repair detector probe-every hint-scan-every exchange-every
     engine flush-every buffer-write versions clock-pairs tombstone-life foreground-target health-window background-slices
     hinted-handoff max-hint-window gc-grace gossip-every transfer-retry seeds

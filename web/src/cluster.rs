@@ -2,6 +2,7 @@
 
 pub(crate) mod bar;
 pub(super) mod breaking;
+mod data_centres;
 pub(crate) mod modes;
 pub(crate) mod new_cluster;
 pub(super) mod offer;

@@ -20,7 +20,7 @@ pub struct Timeouts {
 
 impl Timeouts {
     /// The timeouts with which a healthy node is almost never suspected. The arguments are the
-    /// median and the p99 of one message, the delay between zones and a write to disk.
+    /// median and the p99 of one message, the longest delay between zones and a write to disk.
     pub fn for_network([median, p99]: [Duration; 2], delay: Duration, disk: Duration) -> Timeouts {
         let [median, p99, delay, disk] = [median, p99, delay, disk].map(Duration::as_micros);
         // Twice a round trip at p99. A long tail needs twice the longest latency, which is eight
@@ -53,7 +53,7 @@ pub fn misfit(setup: &Setup) -> Option<Misfit> {
     let first = setup.zones.values().next();
     let is_far = setup.zones.values().any(|zone| Some(zone) != first);
     let latency = setup.zone_latency.filter(|_| is_far).unwrap_or(setup.latency);
-    let delay = if is_far { setup.zone_delay.as_micros() } else { 0 };
+    let delay = if is_far { setup.longest_delay().as_micros() } else { 0 };
     let mut trips = [0_u64; SAMPLES];
     for (index, trip) in (0_u32..).zip(&mut trips) {
         let draw = |purpose| Seed(0).draw(purpose, &index);

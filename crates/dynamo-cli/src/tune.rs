@@ -14,6 +14,7 @@ use crate::output::{self, send};
 use crate::{Outcome, Verdict, print, progress, table};
 
 #[derive(clap::Args)]
+#[command(group = clap::ArgGroup::new("places").multiple(true))]
 pub struct Arguments {
     /// What must hold: none, or any of fresh (reads see acknowledged writes of their data centre),
     /// fresh-everywhere, durable (a write survives one lost disk) and available (requests succeed
@@ -26,12 +27,18 @@ pub struct Arguments {
     /// The number of nodes [default: 5]
     #[arg(long, value_name = "COUNT")]
     nodes: Option<String>,
-    /// The number of data centres that they are spread over [default: 1]
-    #[arg(long, alias = "data-centers", value_name = "COUNT")]
+    /// The number of data centres that they are spread over [default: 1, or one for each name]
+    #[arg(long, alias = "data-centers", value_name = "COUNT", group = "places")]
     data_centres: Option<String>,
+    /// Their names, such as us-east,us-west,eu-west; the last one fails [default: dc1,dc2,...]
+    #[arg(long, value_name = "LIST", group = "places")]
+    names: Option<String>,
     /// The additional one-way delay between data centres [default: 40ms]
-    #[arg(long, value_name = "TIME", requires = "data_centres")]
+    #[arg(long, value_name = "TIME", requires = "places")]
     delay: Option<String>,
+    /// The pairs with another delay, such as "us-east us-west: 30ms, us-west eu-west: 65ms"
+    #[arg(long, value_name = "LIST", requires = "places")]
+    delays: Option<String>,
     /// The median latency of one message, one way; with --measured-at, of a read [default: 4ms]
     #[arg(long, value_name = "TIME")]
     p50: Option<String>,
@@ -94,7 +101,9 @@ impl Arguments {
         let options = [
             (TuneInput::Nodes, &self.nodes),
             (TuneInput::DataCentres, &self.data_centres),
+            (TuneInput::Names, &self.names),
             (TuneInput::Delay, &self.delay),
+            (TuneInput::Delays, &self.delays),
             (TuneInput::Median, &self.p50),
             (TuneInput::P99, &self.p99),
             (TuneInput::Reads, &self.reads),

@@ -175,7 +175,13 @@ impl Ring {
     /// The part of the ring that a node owns, in millionths.
     pub fn share(&self, node: NodeId) -> u32 {
         let owned = self.partitions().filter(|(_, owner)| *owner == node);
-        let half: u128 = owned.map(|(partition, _)| self.range(partition).half()).sum();
+        self.share_of(owned.map(|(partition, _)| partition))
+    }
+
+    /// The share of the ring that these partitions cover, in millionths.
+    #[doc(hidden)]
+    pub fn share_of(&self, partitions: impl IntoIterator<Item = Partition>) -> u32 {
+        let half: u128 = partitions.into_iter().map(|partition| self.range(partition).half()).sum();
         (((half >> 64) * 1_000_000) >> 63) as u32
     }
 

@@ -33,8 +33,11 @@ pub use checks::{check, status};
 pub use commands::command_help;
 pub(crate) use commands::refused;
 pub use ends::{Tone, WAITING, ended_after, refusal, tone};
+pub(crate) use fault_words::DOWN;
 pub(crate) use fault_words::Forms;
-pub use fault_words::{FaultWords, Headline, StatusWords, blocked_links, obstacle_predicate};
+pub use fault_words::{
+    FaultWords, Headline, StatusWords, blocked_links, faulty_nodes, obstacle_predicate,
+};
 pub use faults::recovery_found;
 pub use messages::kind;
 pub(crate) use messages::loss;

@@ -1,59 +1,81 @@
-//! A cluster in several data centres, as New cluster makes it. Its delay, zone names and timeouts are
-//! those of "Choose N, R and W", so that the figures of both can be compared.
+//! The names of a cluster's data centres and the delays between them. New cluster and "Choose N, R
+//! and W" both build their clusters from this description, so that their figures can be compared.
 
-use dynamo_analysis::timeouts::Timeouts;
-use dynamo_core::quorum::Quorum;
-use dynamo_core::{ClientId, Duration, NodeId, Strictness, Zone};
+pub mod new_cluster;
+
+use dynamo_core::id::MAX_ZONE_BYTES;
+use dynamo_core::{ClientId, Duration, NodeId, Zone};
 use dynamo_sim::Setup;
+use dynamo_sim::script::{ZoneDelays, zone};
 
-use crate::quorums::majority;
-use crate::tune::quantiles;
+/// With this delay, the timeouts that fit it stay below the simulator's limit of a minute.
+pub(crate) const MAX_DELAY: Duration = Duration::seconds(1);
 
-/// What a message between data centres takes in addition, unless the user enters another delay.
-pub const DEFAULT_DELAY: Duration = Duration::millis(40);
-
-/// The zone of a data centre, counted from 1.
-pub(crate) fn zone(number: u16) -> Zone {
-    Zone::new(format!("dc{number}")).unwrap_or_default()
+/// Data centres and their distances.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Geography {
+    /// Their names, which are different, and valid for a zone.
+    pub(crate) names: Vec<String>,
+    /// The one-way delay of the pairs that `delays` does not list.
+    pub(crate) usual_delay: Duration,
+    pub(crate) delays: ZoneDelays,
 }
 
-/// Data centres of equal size.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct DataCentres {
-    /// How many there are.
-    pub count: u8,
-    /// The nodes in each.
-    pub nodes: u8,
-    /// The replicas of a key in each, from 1 to `nodes`.
-    pub replicas: u8,
+impl Geography {
+    /// The name of the data centre of the node or the client with this number. They are dealt out in
+    /// turn, so that on an evenly spaced ring all nodes store equal shares of the keys.
+    fn name_of(&self, number: u16) -> &str {
+        &self.names[usize::from(number - 1) % self.names.len()]
+    }
+
+    /// The delay between the nodes with these numbers.
+    pub(crate) fn delay_between(&self, one: u16, other: u16) -> Duration {
+        self.delays.between(self.name_of(one), self.name_of(other), self.usual_delay)
+    }
+
+    /// Each pair of data centres with its delay.
+    pub(crate) fn pairs(&self) -> Vec<([&str; 2], Duration)> {
+        let mut pairs = Vec::new();
+        for (index, one) in self.names.iter().enumerate() {
+            for other in &self.names[index + 1..] {
+                let delay = self.delays.between(one, other, self.usual_delay);
+                pairs.push(([one.as_str(), other.as_str()], delay));
+            }
+        }
+        pairs
+    }
+
+    /// The shortest delay between two data centres, or zero if there is only one.
+    pub(crate) fn shortest_delay(&self) -> Duration {
+        self.pairs().into_iter().map(|(_, delay)| delay).min().unwrap_or(Duration::ZERO)
+    }
+
+    /// The longest delay between two data centres, or zero if there is only one.
+    pub(crate) fn longest_delay(&self) -> Duration {
+        self.pairs().into_iter().map(|(_, delay)| delay).max().unwrap_or(Duration::ZERO)
+    }
+
+    /// Puts the nodes of a setup, and so many clients, into the data centres.
+    pub(crate) fn place(&self, setup: &mut Setup, clients: u16) {
+        let zone_of = |number| Zone::new(self.name_of(number)).unwrap_or_default();
+        setup.zones = (1..=setup.nodes).map(|node| (NodeId(node), zone_of(node))).collect();
+        setup.client_zones =
+            (1..=clients).map(|client| (ClientId(client), zone_of(client))).collect();
+        setup.zone_delay = self.usual_delay;
+        setup.zone_delays = self.delays.clone();
+    }
 }
 
-impl DataCentres {
-    /// N for the whole cluster, with R and W at a majority of one data centre.
-    pub fn quorum(self) -> Quorum {
-        let needed = majority(self.replicas);
-        Quorum::new(self.count * self.replicas, needed, needed).unwrap_or(Quorum::USUAL)
+/// Checks the name of a data centre against the rule for zones, and against the names before it.
+pub(crate) fn check_name(name: &str, earlier: &[String]) -> Result<(), String> {
+    if zone(name).is_none() {
+        return Err(format!(
+            "Enter a name such as eu-west: a letter from A to Z, then letters, digits, “-” or “_”, \
+             with at most {MAX_ZONE_BYTES} characters."
+        ));
     }
-
-    /// A setup with these data centres, a client in each and a local quorum. Its timeouts also fit
-    /// a quorum that waits for the other data centres.
-    pub fn applied_to(self, mut setup: Setup) -> Setup {
-        let count = u16::from(self.count);
-        let size = u16::from(self.nodes);
-        setup.nodes = count * size;
-        setup.quorum = self.quorum();
-        setup.config.replicas = setup.quorum.n();
-        setup.strictness = Strictness::Local;
-        // Neighbours on the ring share a data centre, so that the picture shows each as one area.
-        setup.zones =
-            (1..=setup.nodes).map(|node| (NodeId(node), zone(node.div_ceil(size)))).collect();
-        setup.client_zones = (1..=count).map(|number| (ClientId(number), zone(number))).collect();
-        setup.zone_delay = DEFAULT_DELAY;
-        let [disk, _] = quantiles(setup.disk_write);
-        let timeouts = Timeouts::for_network(quantiles(setup.latency), DEFAULT_DELAY, disk);
-        setup.config.answer_within = timeouts.replica;
-        setup.config.deadline = timeouts.deadline;
-        setup.client_timeout = timeouts.client;
-        setup
+    if earlier.iter().any(|other| other.eq_ignore_ascii_case(name)) {
+        return Err(format!("Two data centres are called {name}. Enter another name."));
     }
+    Ok(())
 }

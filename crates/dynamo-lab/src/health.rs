@@ -3,6 +3,7 @@
 pub mod chart;
 pub mod period;
 
+use dynamo_check::audit::health::with_whole_centres;
 use dynamo_check::audit::health::{Band, ClientOutcome, Health, Response};
 use dynamo_core::Duration;
 use dynamo_explain::phrases::text::instant;
@@ -170,6 +171,7 @@ impl Timeline {
             band.until.take_if(|end| *end > until);
             band.from <= until
         });
+        self.bands = with_whole_centres(&self.bands);
     }
 
     /// Counts the requests that ended in a period of the same run. If that continues the period

@@ -49,7 +49,7 @@ pub(crate) fn foreseen(script: &Script) -> Option<Rejection> {
             return None;
         }
         let node = named_nodes(&line.command).into_iter().find(|node| !nodes.contains(node));
-        let zone = named_zones(&line.command).iter().find(|zone| !zones.contains(zone));
+        let zone = named_zones(&line.command).into_iter().find(|zone| !zones.contains(zone));
         let why = node.map(Refused::NoSuchNode).or(zone.cloned().map(Refused::NoSuchZone))?;
         Some(Rejection { line: index, why })
     })
@@ -77,7 +77,7 @@ fn named_nodes(command: &Command) -> Vec<NodeId> {
         Command::Cut(links) | Command::Clog(links) | Command::HealLinks(links) => match links {
             Cut::Groups(groups) => among(&groups.concat()),
             Cut::OneWay(from, to) => among(&[from.as_slice(), to].concat()),
-            Cut::Zones(_) => Vec::new(),
+            Cut::Zones(cut) => among(&Vec::from_iter(cut.endpoints())),
         },
         Command::Link(link) => among(&[link.from, link.to]),
         Command::Message(message, _) => among(&[message.from, message.to]),
@@ -89,12 +89,12 @@ fn named_nodes(command: &Command) -> Vec<NodeId> {
     }
 }
 
-fn named_zones(command: &Command) -> &[Zone] {
+fn named_zones(command: &Command) -> Vec<&Zone> {
     match command {
-        Command::CrashZone(zone) | Command::RestartZone(zone) => std::slice::from_ref(zone),
-        Command::Cut(Cut::Zones(zones))
-        | Command::Clog(Cut::Zones(zones))
-        | Command::HealLinks(Cut::Zones(zones)) => zones,
-        _ => &[],
+        Command::CrashZone(zone) | Command::RestartZone(zone) => vec![zone],
+        Command::Cut(Cut::Zones(cut))
+        | Command::Clog(Cut::Zones(cut))
+        | Command::HealLinks(Cut::Zones(cut)) => cut.zones().collect(),
+        _ => Vec::new(),
     }
 }

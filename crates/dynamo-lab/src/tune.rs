@@ -40,6 +40,7 @@ pub use guarantees::Requirement;
 use guarantees::Requirements;
 pub(crate) use inputs::quantiles;
 pub use inputs::{Inputs, Scenario, System, TuneInput};
+pub(crate) use parse::time_between;
 
 /// The smallest share of reads or of writes for which the default runs give enough samples.
 const RAREST: f64 = 0.05;

@@ -4,6 +4,8 @@
 mod advice;
 #[path = "laboratory/candidates.rs"]
 mod candidates;
+#[path = "laboratory/distances.rs"]
+mod distances;
 #[path = "laboratory/grid.rs"]
 mod grid;
 #[path = "laboratory/systems.rs"]

@@ -81,12 +81,12 @@ fn last_write_wins_opens_beside_the_run() {
 fn only_possible_settings_that_differ_are_offered() {
     let has = |session: &Session, name: &str| offered(session).iter().any(|it| it == name);
     let local = local();
-    assert!(has(&local, "R = 5, W = 5, strict quorum") && has(&local, "R = 3, W = 1"));
+    assert!(has(&local, "strict quorum, R = 5, W = 5") && has(&local, "R = 3, W = 1"));
     for name in ["R = 5, W = 5", "R = 2, W = 2", "local quorum"] {
         assert!(!has(&local, name), "{name}");
     }
     let strict = busy(&format!("{ZONES} r=5 w=5 mode=strict"), "");
-    assert!(has(&strict, "R = 2, W = 2, local quorum") && !has(&strict, "local quorum"));
+    assert!(has(&strict, "local quorum, R = 2, W = 2") && !has(&strict, "local quorum"));
     let windowed = busy(&format!("{FIVE} max-hint-window=1h"), "");
     assert!(has(&windowed, "no hinted handoff") && !has(&windowed, "local quorum"));
     assert_says(&notice(&replayed(&windowed, &[("r", "2")])), "has these settings already");

@@ -26,6 +26,7 @@ mod mechanisms;
 mod merge;
 mod modes;
 mod motion;
+mod named_faults;
 mod narration;
 mod offers;
 mod outdated;

@@ -75,6 +75,8 @@ pub mod time;
 
 mod client;
 #[doc(hidden)]
+pub mod data_centres;
+#[doc(hidden)]
 pub mod history;
 #[doc(hidden)]
 pub mod hold;

@@ -2,10 +2,10 @@
 //! loss of their own.
 
 use dynamo_core::collections::{Map, Set};
-use dynamo_core::{ClientId, Duration, Endpoint};
+use dynamo_core::{ClientId, Duration, Endpoint, Zone};
 use serde::{Deserialize, Serialize};
 
-use crate::script::{Command, Cut, LinkCommand, Setup};
+use crate::script::{Command, Cut, LinkCommand, Setup, ZoneDelays};
 
 /// A set of directed links, such as those that are cut.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -22,20 +22,22 @@ pub struct Links {
     /// Plain strings keep this type `Send`, which a `Zone` is not.
     client_zones: Map<ClientId, String>,
     zone_delay: Duration,
+    zone_delays: ZoneDelays,
 }
 
 impl Links {
     /// The links before the first command.
-    pub(crate) fn of(setup: &Setup) -> Self {
+    pub fn of(setup: &Setup) -> Self {
         let client_zones =
             setup.client_zones.iter().map(|(it, zone)| (*it, zone.as_str().into())).collect();
-        Links { client_zones, zone_delay: setup.zone_delay, ..Links::default() }
+        let zone_delays = setup.zone_delays.clone();
+        Links { client_zones, zone_delay: setup.zone_delay, zone_delays, ..Links::default() }
     }
 
     /// These links without any fault.
     pub fn without_faults(&self) -> Self {
-        let client_zones = self.client_zones.clone();
-        Links { client_zones, zone_delay: self.zone_delay, ..Links::default() }
+        let (client_zones, zone_delays) = (self.client_zones.clone(), self.zone_delays.clone());
+        Links { client_zones, zone_delay: self.zone_delay, zone_delays, ..Links::default() }
     }
 
     /// The name of the zone of each client that has one.
@@ -43,9 +45,9 @@ impl Links {
         &self.client_zones
     }
 
-    /// The delay that is added to every message between zones.
-    pub fn zone_delay(&self) -> Duration {
-        self.zone_delay
+    /// The delay that is added to a message between two zones, in either direction.
+    pub fn delay_between(&self, one: &Zone, other: &Zone) -> Duration {
+        self.zone_delays.between(one.as_str(), other.as_str(), self.zone_delay)
     }
 
     /// Applies a command that was carried out.

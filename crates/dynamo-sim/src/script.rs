@@ -56,6 +56,8 @@ mod varied;
 mod verbs;
 mod words;
 mod workload;
+mod zone_cut;
+mod zone_delays;
 
 pub use aliases::{aliased_command, event_name, setting_name, standard_term};
 pub use command::{
@@ -82,10 +84,14 @@ pub(crate) use source::is_space;
 pub use source::{check_encoding, half_width};
 pub use suggest::closest_events;
 pub use unused::{stopped_clocks, unused_settings};
-pub use values::node;
 pub(crate) use values::{moment, named_node};
+pub use values::{node, zone};
 pub(crate) use words::Words;
 pub use workload::Workload;
+#[doc(hidden)]
+pub use zone_cut::{SideMember, ZoneCut};
+#[doc(hidden)]
+pub use zone_delays::{ZoneDelay, ZoneDelays};
 
 use std::fmt;
 

@@ -98,3 +98,47 @@ fn a_command_can_wait_for_some_time_after_a_fact() {
     });
     assert_eq!(began, Some(met + Duration::millis(1_500)));
 }
+
+#[test]
+fn a_pair_of_zones_can_have_its_own_delay_in_both_directions() {
+    let setup = "nodes=3 n=3 w=3 latency=constant-1ms answer-within=1s deadline=1s \
+                 client-timeout=2s zones=\"a: n1, b: n2, c: n3\" client-zones=\"c: c2\"";
+    let took = |delays: &str, request: &str| {
+        ends(&run(&format!("{setup} {delays}"), &format!("at 0s {request}")))[0].0.as_micros()
+            / 1_000
+    };
+    let delays = "zone-delay=20ms zone-delays=\"b a: 70ms, b c: 5ms\"";
+    for (request, added) in [
+        ("c1 put k v via n1", 2 * 70),
+        ("c1 put k v via n2", 2 * 70),
+        ("c1 put k v via n3", 2 * 20),
+        ("c2 put k v via n2", 2 * 5 + 2 * 70),
+    ] {
+        assert_eq!(took(delays, request), took("", request) + added, "{request}");
+    }
+}
+
+#[test]
+fn a_side_of_a_partition_can_have_several_zones_and_single_nodes() {
+    let setup = "nodes=4 zones=\"north: n1, south: n2 n4, West: n3\" \
+                 client-zones=\"West: c1, south: c2\"";
+    let applied = |lines: &str| {
+        let run = run(setup, lines);
+        let commands = run.trace().iter().filter_map(|(_, record)| match &record.event {
+            TraceEvent::CommandApplied { command, .. } => Some(command.to_string()),
+            _ => None,
+        });
+        commands.last().expect(lines)
+    };
+    for (lines, expected) in [
+        ("partition zone West from zone north zone south", "cut n3 c1 from n1 n2 n4 c2"),
+        ("isolate zone West", "cut n3 c1 from n1 n2 n4 c2"),
+        ("isolate zone West n2", "cut n3 c1 n2 from n1 n4"),
+        ("join n5 zone=far\nisolate zone south", "cut n2 n4 c2 from n1 n3 c1 n5"),
+        ("partition zone West from n1 n2", "cut n3 c1 from n1 n2"),
+        ("partition n1 to zone West", "cut n1 to n3 c1"),
+        ("heal n1 c9 | zone West", "heal n1 c9 from n3 c1"),
+    ] {
+        assert_eq!(applied(&format!("at 0s {lines}")), expected, "{lines}");
+    }
+}

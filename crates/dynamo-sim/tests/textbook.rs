@@ -17,8 +17,10 @@ fn with(fields: &str) -> Script {
 
 #[test]
 fn a_setting_overrides_only_itself() {
-    // These two depend on the strategy and on zones.
-    for spec in SETTINGS.iter().filter(|spec| !["partitions", "client-zones"].contains(&spec.name))
+    // These depend on the strategy and on zones.
+    for spec in SETTINGS
+        .iter()
+        .filter(|spec| !["partitions", "client-zones", "zone-delays"].contains(&spec.name))
     {
         let Some(field) = &spec.field else { continue };
         let mut expected = Setup::textbook();

@@ -4,6 +4,7 @@ use dynamo_core::message::MessageKind;
 use dynamo_core::{Change, ClientId, Member, NotFound, Strategy, Strictness};
 use dynamo_sim::latency::Model;
 use dynamo_sim::machine::{Drift, MachineFault};
+use dynamo_sim::script::ZoneCut;
 use dynamo_sim::script::{
     ContextChoice, Cut, Expectation, LinkCommand, MessageFault, MessageRef, OperationCommand,
     OperationKind, Setting, Trigger, Workload,
@@ -69,7 +70,7 @@ fn every_command() -> Vec<(Trigger, Command)> {
         (1_200, Command::RestartZone(west.clone())),
         (1_300, Command::Cut(Cut::Groups(vec![ends("n1 c1"), ends("n2 n3"), ends("n4")]))),
         (1_300, Command::Cut(Cut::OneWay(ends("n5"), ends("n6")))),
-        (1_300, Command::Cut(Cut::Zones(vec![east, west.clone()]))),
+        (1_300, Command::Cut(Cut::Zones(ZoneCut::between(vec![east, west.clone()])))),
         (1_400, Command::HealLinks(Cut::OneWay(ends("n5"), ends("n6")))),
         (1_400, Command::Heal),
         (1_500, Command::Clog(Cut::Groups(vec![ends("n1"), ends("n2")]))),

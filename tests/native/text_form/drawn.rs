@@ -14,6 +14,7 @@ use dynamo_sim::script::{
     ContextChoice, Cut, Driven, LatencyRule, Line, LinkCommand, MessageFault, MessageRef,
     OperationCommand, OperationKind, Pattern, Setting, Trigger, Workload,
 };
+use dynamo_sim::script::{SideMember, ZoneCut};
 use dynamo_sim::{Command, Moment, Setup, Time};
 use proptest::prelude::*;
 use strum::VariantArray;
@@ -68,6 +69,19 @@ fn not_found() -> impl Strategy<Value = NotFound> {
 
 fn zone() -> impl Strategy<Value = Zone> {
     "[a-zA-Z][a-z0-9_-]{0,15}".prop_map(|name| Zone::new(name).expect("short"))
+}
+
+/// Sides of zones and nodes. The first names a zone.
+fn zone_cut() -> impl Strategy<Value = ZoneCut> {
+    let member = prop_oneof![
+        zone().prop_map(SideMember::Zone),
+        node().prop_map(|node| SideMember::Endpoint(node.into()))
+    ];
+    let sides = proptest::collection::vec(proptest::collection::vec(member, 1..3), 2..4);
+    (zone(), sides, any::<bool>()).prop_map(|(zone, mut sides, is_one_way)| {
+        sides[0].push(SideMember::Zone(zone));
+        ZoneCut { is_one_way: is_one_way && sides.len() == 2, sides }
+    })
 }
 
 fn order() -> impl Strategy<Value = Change> {
@@ -215,7 +229,7 @@ fn command() -> impl Strategy<Value = Command> {
         (order(), proptest::option::of(node()))
             .prop_map(|(change, via)| Command::Membership { change, via }),
         zone().prop_map(Command::RestartZone),
-        proptest::collection::vec(zone(), 2..4).prop_map(|it| Command::Cut(Cut::Zones(it))),
+        zone_cut().prop_map(|cut| Command::Cut(Cut::Zones(cut))),
         node().prop_map(Command::Restart),
         proptest::collection::vec(group(), 2..4).prop_map(|it| Command::Cut(Cut::Groups(it))),
         (group(), group()).prop_map(|(a, b)| Command::Cut(Cut::OneWay(a, b))),

@@ -1,25 +1,19 @@
-//! "New cluster", which asks for the data centres and their size.
+//! "New cluster", which asks for the data centres, their size and their distances.
 
-use dynamo_lab::data_centres::{DEFAULT_DELAY, DataCentres};
+use dynamo_lab::data_centres::new_cluster::MOST_DATA_CENTRES;
 use dynamo_session::session::Navigate;
 use dynamo_session::tour::chapter::free_play;
 use yew::prelude::*;
 
+use super::data_centres::DataCentresForm;
 use crate::kit::dialog::Dialog;
-use crate::kit::fields::NumberChoice;
 use crate::kit::tag;
-use crate::kit::text::length;
 use crate::state::store::{Dispatch, use_dispatch};
 use dynamo_session::overlays::DialogKind;
 
 /// The size that free play begins with, and the others that are offered.
 const USUAL: u16 = 5;
 const OTHERS: [u16; 10] = [3, 4, 6, 7, 8, 9, 10, 12, 20, 30];
-
-const MOST_DATA_CENTRES: u8 = 3;
-/// The most nodes and replicas in each of several data centres.
-const MOST_NODES: u8 = 10;
-const MOST_REPLICAS: u8 = 5;
 
 /// The link that opens the dialog.
 #[component]
@@ -40,24 +34,22 @@ pub(crate) struct NewClusterProps {
 #[component]
 pub(crate) fn NewClusterDialog(NewClusterProps { on_close }: &NewClusterProps) -> Html {
     let dispatch = use_dispatch();
-    let state = use_state_eq(|| DataCentres { count: 1, nodes: 3, replicas: 3 });
-    let centres = *state;
-    let choose = state.setter().to_callback();
+    let chosen = use_state_eq(|| 1);
     let segment = |count: u8| {
-        let onchange = choose.reform(move |_: Event| DataCentres { count, ..centres });
+        let onchange = chosen.setter().to_callback().reform(move |_: Event| count);
         html! {
-            <label><input type="radio" name="data-centres" checked={count == centres.count} {onchange} />{ count }</label>
+            <label><input type="radio" name="data-centres" checked={count == *chosen} {onchange} />{ count }</label>
         }
     };
-    let size = match centres.count {
+    let size = match *chosen {
         1 => one_data_centre(&dispatch),
-        _ => several_data_centres(centres, &choose, &dispatch),
+        count => html! { <DataCentresForm {count} /> },
     };
     html! {
         <Dialog id="new-cluster" title="New cluster" on_close={on_close.clone()}>
             <div class="labelled">
                 { "Data centres" }
-                <div class="segments" role="radiogroup" aria-label="Data centres">{ for (1..=MOST_DATA_CENTRES).map(segment) }</div>
+                <div class="segments" role="radiogroup" aria-label="Data centres">{ for (1..=MOST_DATA_CENTRES as u8).map(segment) }</div>
             </div>
             { size }
         </Dialog>
@@ -90,36 +82,6 @@ fn one_data_centre(dispatch: &Dispatch) -> Html {
     html! {
         <>
             <div class="cluster-sizes">{ choice(USUAL) }{ for OTHERS.map(choice) }</div>
-            { tag::hint(about) }
-        </>
-    }
-}
-
-fn several_data_centres(
-    centres: DataCentres,
-    choose: &Callback<DataCentres>,
-    dispatch: &Dispatch,
-) -> Html {
-    let choose_nodes = choose.reform(move |nodes: u8| DataCentres {
-        nodes,
-        replicas: centres.replicas.min(nodes),
-        ..centres
-    });
-    let choose_replicas = choose.reform(move |replicas| DataCentres { replicas, ..centres });
-    let name = format!("Start with {} nodes", centres.count * centres.nodes);
-    let (n, r, w) = centres.quorum().into();
-    let about = format!(
-        "N = {n}, R = {r}, W = {w}, with a local quorum. Each data centre has a client, and a message \
-         to another one takes {} more. Undo brings your run back.",
-        length(DEFAULT_DELAY)
-    );
-    html! {
-        <>
-            <NumberChoice is_in_form=true label="Nodes in each" about="Nodes in each data centre"
-                now={centres.nodes} most={MOST_NODES} on_choose={choose_nodes} />
-            <NumberChoice is_in_form=true label="Replicas in each" about="Replicas in each data centre"
-                now={centres.replicas} most={MOST_REPLICAS.min(centres.nodes)} on_choose={choose_replicas} />
-            { tag::button("button is-main", name, start(dispatch, Navigate::NewDataCentres(centres))) }
             { tag::hint(about) }
         </>
     }

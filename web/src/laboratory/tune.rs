@@ -71,7 +71,7 @@ impl State {
 
     fn has(&self, input: TuneInput) -> bool {
         match input {
-            TuneInput::Delay => {
+            TuneInput::Names | TuneInput::Delay | TuneInput::Delays => {
                 half_width(&self.texts[TuneInput::DataCentres as usize]).trim() != "1"
             }
             TuneInput::MeasuredAt | TuneInput::WriteMedian | TuneInput::WriteP99 => {

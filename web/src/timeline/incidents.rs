@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use dynamo_check::audit::health::{Band, BandKind};
+use dynamo_check::audit::health::{Band, BandKind, with_whole_centres};
 use dynamo_check::audit::{Anomaly, Flag};
 use dynamo_explain::phrases::text::instant;
 use dynamo_scene::palette;
@@ -80,7 +80,8 @@ pub(crate) fn Incidents(
         matches!(it.kind, BandKind::Node | BandKind::Network)
             && end.is_none_or(|end| it.from <= end)
     };
-    let bands: Vec<&Band> = health.bands().iter().filter(is_fault).collect();
+    let bands = with_whole_centres(health.bands());
+    let bands: Vec<&Band> = bands.iter().filter(is_fault).collect();
     let is_same = |one: &&Band, other: &&Band| {
         (one.kind, one.from, one.until) == (other.kind, other.from, other.until)
     };

@@ -1,8 +1,11 @@
 //! The Load view: the keys on each node, and what a membership change moves, on the ring and under
 //! modulo hashing (4.2). During a fault, it begins with the keys at risk.
 
-use dynamo_analysis::overview::{Forecast, Placement, share};
+use dynamo_analysis::network::has_zones;
+use dynamo_analysis::overview::shares::stored_shares;
+use dynamo_analysis::overview::{Forecast, Placement};
 use dynamo_core::NodeId;
+use dynamo_core::collections::Map;
 use dynamo_explain::phrases::overview::{unit, working_keys};
 use dynamo_explain::phrases::shares::automatic_scale;
 use dynamo_session::shown::{Shown, rings};
@@ -71,12 +74,15 @@ pub(crate) fn Load(LoadProps { shown, is_free }: &LoadProps) -> Html {
     let earlier = use_memo((shown.run.clone(), view.ring.clone(), *is_free), |_| {
         (!is_free).then(|| rings::earlier(&shown.run, view))
     });
+    let stored =
+        use_memo((view.ring.clone(), view.founding.n()), |(ring, n)| stored_shares(ring, *n));
     html! {
         <>
             { summary(sentences(view, &placement)) }
             { outage(view, &placement, &dispatch) }
-            if placement.outage.is_none() { <Shares ring={view.ring.clone()} earlier={Option::clone(&earlier)} {can_rehash} /> }
-            { counts(view, &placement, &dispatch) }
+            // With zones, the share that a node owns says little about what it stores.
+            if placement.outage.is_none() && !has_zones(view) { <Shares ring={view.ring.clone()} earlier={Option::clone(&earlier)} {can_rehash} /> }
+            { counts(view, &placement, &stored, &dispatch) }
             if let Some(note) = automatic_scale(&shown.run.get().script().setup) { { tag::hint(note) } }
             { moves }
             if can_act { { tag::hint("Select a key to follow its versions, or a node to see its keys.") } }
@@ -108,9 +114,14 @@ fn sentences(view: &View, placement: &Placement) -> String {
     format!("Of {keys}, a node stores at least {least} and at most {most}.")
 }
 
-/// Each node's keys and share. While the stage shows a change, it has the count before that, too.
+/// Each node's keys, and the share of all keys that it stores. While the stage shows a change, it has the count before that, too.
 /// There are no bars, which would seem to contradict those of the shares.
-fn counts(view: &View, placement: &Placement, dispatch: &Dispatch) -> Html {
+fn counts(
+    view: &View,
+    placement: &Placement,
+    stored: &Map<NodeId, u32>,
+    dispatch: &Dispatch,
+) -> Html {
     let (inventory, n) = (&placement.inventory, view.ring.replicas(view.founding.n()));
     let keys = inventory.spokes.len();
     let count = |&id: &NodeId| {
@@ -118,17 +129,16 @@ fn counts(view: &View, placement: &Placement, dispatch: &Dispatch) -> Html {
         let gain = placement.shown_rebalance().map_or(0, |change| change.gain(id));
         let before = u32::try_from(i64::from(now) - gain).unwrap_or(0);
         let count = if before == now { now.to_string() } else { format!("{before} → {now}") };
-        let owned = format!("{}%", share(&view.ring, id));
+        let share = format!("{}%", stored.get(&id).unwrap_or(&0));
         (now + before > 0 || view.ring.member(id).is_some()).then(|| {
-            html! { <li>{ node(dispatch, id) }{ " " }<b>{ count }</b>{ " " }<small title="Its share of the ring">{ owned }</small></li> }
+            html! { <li>{ node(dispatch, id) }{ " " }<b>{ count }</b>{ " " }<small title="The share of all keys that it stores">{ share }</small></li> }
         })
     };
-    let copies = if n > 1 { ", and the next nodes also store copies" } else { "" };
     html! {
         <div class="key-counts">
-            <p><b>{ format!("{} × {}, and shares", english::counted(keys, "key"), english::counted(n, "replica")) }</b></p>
+            <p><b>{ format!("{} × {}, and shares stored", english::counted(keys, "key"), english::counted(n, "replica")) }</b></p>
             <ul class="plain">{ for view.nodes.keys().filter_map(count) }</ul>
-            if keys > 0 { { tag::hint(format!("Counts differ from shares: the sample is small{copies}.")) } }
+            if keys > 0 { { tag::hint("Counts can differ from shares, because the sample is small.") } }
         </div>
     }
 }

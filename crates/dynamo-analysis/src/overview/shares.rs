@@ -1,6 +1,7 @@
 //! What tokens and weights do to the nodes' shares of the ring (4.2).
 
-use dynamo_core::{Change, Member, Ring, Strategy};
+use dynamo_core::collections::Map;
+use dynamo_core::{Change, Member, NodeId, Ring, Strategy};
 
 use super::Rebalance;
 
@@ -51,6 +52,20 @@ pub fn poor_gain(ring: &Ring, member: &Member) -> Option<u32> {
     let plain = ring.with_member(Member { weight: 1, ..member.clone() }).ok()?;
     let gain = ring.share(member.node).saturating_sub(plain.share(member.node));
     (4 * gain < fair_share(ring, member.weight) - fair_share(&plain, 1)).then_some(gain)
+}
+
+/// The percentage of all keys that each member stores, as their owner or as a further replica. Zones
+/// can make it very different from N times its share of the ring.
+pub fn stored_shares(ring: &Ring, founding_n: u8) -> Map<NodeId, u32> {
+    let mut held: Map<NodeId, Vec<_>> = Map::new();
+    let mut primaries = ring.primaries(founding_n);
+    for (partition, _) in ring.partitions() {
+        for node in primaries.of(partition) {
+            held.entry(*node).or_default().push(partition);
+        }
+    }
+    let percent = |partitions| (ring.share_of(partitions) + 5_000) / 10_000;
+    held.into_iter().map(|(node, partitions)| (node, percent(partitions))).collect()
 }
 
 /// The share that a weight calls for, in millionths.

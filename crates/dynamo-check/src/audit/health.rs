@@ -1,6 +1,7 @@
 //! The health of a run over time: every response, the replicas that are stale, and the faults.
 
 mod bands;
+mod whole_centres;
 
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::{Duration, NodeId, RequestId, Sibling, Store};
@@ -11,7 +12,8 @@ use dynamo_sim::{Moment, Setup, Time, TraceEvent};
 use super::{Anomaly, Audit, Flag};
 use crate::memberships::Memberships;
 use bands::Bands;
-pub use bands::{Band, BandKind, FaultName};
+pub use bands::{Band, BandKind, CentreName, FaultName};
+pub use whole_centres::with_whole_centres;
 
 /// The interval at which replicas and hints are counted.
 pub const SAMPLE_EVERY: Duration = Duration::millis(100);

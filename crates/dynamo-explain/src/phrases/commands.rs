@@ -1,6 +1,8 @@
 //! Commands in words: what each does, and why one cannot be carried out.
 
 use dynamo_core::message::MessageKind;
+use dynamo_core::{Endpoint, Zone};
+use dynamo_sim::data_centres::DataCentres;
 use dynamo_sim::rate::Rate;
 use dynamo_sim::script::{Cut, MAX_NODES, MessageFault, Workload};
 use dynamo_sim::trace::Refused;
@@ -62,18 +64,25 @@ pub(crate) fn refused(why: &Refused, names: Names<'_>) -> String {
 }
 
 /// The caption of a command; none if the events that follow describe it.
-pub(crate) fn command_words(command: &Command, names: Names<'_>) -> Option<String> {
+pub(crate) fn command_words(
+    command: &Command,
+    names: Names<'_>,
+    centres: &DataCentres,
+) -> Option<String> {
+    let side = |group: &[Endpoint]| listed(&names.group(group, centres));
+    let place = |zone: &Zone| match centres.all() {
+        [] => format!("zone {zone}"),
+        _ => zone.to_string(),
+    };
     let groups = |cut: &Cut| match cut {
         Cut::Groups(groups) => {
-            let groups: Vec<String> = groups.iter().map(|group| names.list(group)).collect();
+            let groups: Vec<String> = groups.iter().map(|group| side(group)).collect();
             format!("A network partition separates {}.", groups.join(" from "))
         }
-        Cut::OneWay(from, to) => format!(
-            "One-way link: messages from {} to {} are dropped.",
-            names.list(from),
-            names.list(to)
-        ),
-        Cut::Zones(zones) => format!("A network partition separates zones {}.", listed(zones)),
+        Cut::OneWay(from, to) => {
+            format!("One-way link: messages from {} to {} are dropped.", side(from), side(to))
+        }
+        Cut::Zones(cut) => format!("A network partition separates {cut}."),
     };
     match command {
         // What it does is told by what follows.
@@ -87,15 +96,15 @@ pub(crate) fn command_words(command: &Command, names: Names<'_>) -> Option<Strin
             Some(format!("{} will crash during its next disk write.", names.node(*node)))
         }
         Command::Machine(node, fault) => machine_fault(*node, *fault, names),
-        Command::CrashZone(zone) => Some(format!("All nodes in zone {zone} crash.")),
-        Command::RestartZone(zone) => Some(format!("The nodes in zone {zone} restart.")),
+        Command::CrashZone(zone) => Some(format!("All nodes in {} crash.", place(zone))),
+        Command::RestartZone(zone) => Some(format!("The nodes in {} restart.", place(zone))),
         Command::Cut(cut) => Some(groups(cut)),
         Command::Clog(links) => Some(format!(
             "The links {} queue messages until they are healed.",
-            link_list(links, names)
+            link_list(links, &side)
         )),
         Command::HealLinks(links) => {
-            Some(format!("The links {} are healed.", link_list(links, names)))
+            Some(format!("The links {} are healed.", link_list(links, &side)))
         }
         Command::Workload(it) => Some(workload(it)),
         Command::Link(link) => {
@@ -134,14 +143,14 @@ pub(crate) fn command_words(command: &Command, names: Names<'_>) -> Option<Strin
 }
 
 /// The affected links: `from n1 to n2`, `connecting n1 with n2 and n3`.
-fn link_list(links: &Cut, names: Names<'_>) -> String {
+fn link_list(links: &Cut, side: &dyn Fn(&[Endpoint]) -> String) -> String {
     match links {
         Cut::Groups(groups) => {
-            let groups: Vec<String> = groups.iter().map(|group| names.list(group)).collect();
+            let groups: Vec<String> = groups.iter().map(|group| side(group)).collect();
             format!("connecting {}", groups.join(" with "))
         }
-        Cut::OneWay(from, to) => format!("from {} to {}", names.list(from), names.list(to)),
-        Cut::Zones(zones) => format!("between zones {}", listed(zones)),
+        Cut::OneWay(from, to) => format!("from {} to {}", side(from), side(to)),
+        Cut::Zones(cut) => format!("that separate {cut}"),
     }
 }
 

@@ -1,8 +1,12 @@
 //! The stock phrases for each kind of fault.
 
+use dynamo_core::{Endpoint, NodeId};
+use dynamo_sim::data_centres::{DataCentres, Isolation};
 use dynamo_sim::script::{Cut, FaultKind, MessageFault};
 use dynamo_sim::view::NodeView;
 use dynamo_sim::{Command, View, english};
+
+use super::Names;
 
 /// The phrases for one kind of fault.
 pub struct FaultWords {
@@ -49,7 +53,7 @@ pub enum Headline {
     /// What follows the names of its nodes: `is down`.
     Nodes(Forms),
     /// A sentence about the whole network.
-    Network(fn(&View) -> &'static str),
+    Network(fn(&View) -> String),
     /// What follows "A" or a number: `link is degraded`.
     Counted(Forms),
 }
@@ -96,7 +100,7 @@ impl FaultWords {
         let is_one_way = matches!(command, Some(Command::Cut(Cut::OneWay(..))));
         match kind {
             FaultKind::Crash => FaultWords {
-                status: status(Headline::Nodes(forms("is down", "are down")), "Restart"),
+                status: status(Headline::Nodes(DOWN), "Restart"),
                 sign: None,
                 cause: CauseWords::Outage,
                 lasting_suspicion: SUSPECTED_AFTER_CRASH,
@@ -197,7 +201,7 @@ impl FaultWords {
                 what_if: had_not("been partitioned"),
             },
             FaultKind::HeldLinks => FaultWords {
-                status: status(Headline::Network(|_| "Links hold messages back."), "Heal"),
+                status: status(Headline::Network(|_| "Links hold messages back.".into()), "Heal"),
                 sign: None,
                 cause: CauseWords::Clause("the network held messages back"),
                 lasting_suspicion: SUSPECTED_AFTER_CRASH,
@@ -266,11 +270,32 @@ fn had_not(predicate: &'static str) -> WhatIfWords {
 }
 
 /// What is said of a network with blocked links.
-pub fn blocked_links(view: &View) -> &'static str {
+pub fn blocked_links(view: &View) -> String {
     let cuts = &view.links.cuts;
+    if let Some(Isolation { isolated, from }) = DataCentres::of(view).isolation(cuts) {
+        let verb = english::form(isolated.len(), "is", "are");
+        return format!("{} {verb} cut off{from}.", english::listed(&isolated));
+    }
     match cuts.iter().count() {
         1 => "A link works only one way.",
         _ if cuts.are_one_way() => "Some links work only one way.",
         _ => "The network is partitioned.",
     }
+    .into()
 }
+
+/// Says what is wrong with some nodes: `n2 and n3 are down.`, `eu-west is slow.`. If that takes more
+/// than `most_named` names, the nodes are counted.
+pub fn faulty_nodes(view: &View, nodes: &[NodeId], predicate: Forms, most_named: usize) -> String {
+    let mut endpoints: Vec<Endpoint> = nodes.iter().map(|node| Endpoint::Node(*node)).collect();
+    endpoints.sort_unstable();
+    endpoints.dedup();
+    let names = Names::of(view).group(&endpoints, &DataCentres::of(view));
+    if names.len() > most_named {
+        return format!("{} nodes {}.", endpoints.len(), predicate.several);
+    }
+    format!("{} {}.", english::listed(&names), predicate.for_count(names.len()))
+}
+
+/// The predicate of nodes that have crashed.
+pub(crate) const DOWN: Forms = forms("is down", "are down");

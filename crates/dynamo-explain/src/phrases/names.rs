@@ -4,6 +4,7 @@
 use dynamo_analysis::letters::{Letters, letter};
 use dynamo_core::ring::Layout;
 use dynamo_core::{Endpoint, NodeId, RequestId};
+use dynamo_sim::data_centres::DataCentres;
 use dynamo_sim::{Command, Run, Setup, View};
 
 use super::text::listed;
@@ -77,6 +78,13 @@ impl<'a> Names<'a> {
     pub fn list(self, endpoints: &[Endpoint]) -> String {
         let names: Vec<String> = endpoints.iter().map(|it| self.endpoint(*it)).collect();
         listed(&names)
+    }
+
+    /// The names in a group. A data centre whose nodes are all in it stands for them and its clients.
+    pub fn group(self, endpoints: &[Endpoint], centres: &DataCentres) -> Vec<String> {
+        let (mut names, rest) = centres.divide(endpoints);
+        names.extend(rest.into_iter().map(|endpoint| self.endpoint(endpoint)));
+        names
     }
 
     /// A list of nodes for a sentence: `A, B and C`.

@@ -6,17 +6,21 @@ use dynamo_analysis::overview::{Belief, Damage, Inventory, Placement, Reason};
 use dynamo_core::config::Detector;
 use dynamo_core::id::{Subject, TaskKind};
 use dynamo_core::{Change, Fact, NodeId, RequestId, Slot, Store, Strictness, Versions};
+use dynamo_sim::data_centres::DataCentres;
 use dynamo_sim::machine::MachineFault;
 use dynamo_sim::script::{FaultKind, Setting};
 use dynamo_sim::trace::{Access, DiskFault, EventId, Loss, Refused, Trace};
 use dynamo_sim::{Command, Time, TraceEvent, View, english};
 
 use super::messages;
-use super::narrator::{Narrator, named, nodes};
+use super::narrator::{MOST_NAMED, Narrator, named, nodes};
 use super::subject::{StepKind, StepSubject, Tampering};
 use super::timeline::{At, RunStep, Timeline};
 use crate::phrases::shares::spread;
-use crate::phrases::{Names, blocked_links, disk_fault, key_words, listed, loss, refused};
+use crate::phrases::{
+    DOWN, FaultWords, Headline, Names, blocked_links, command_words, disk_fault, faulty_nodes,
+    key_words, listed, loss, refused,
+};
 
 /// A step with more kinds of commands is named by the number of its commands.
 const MOST_KINDS: usize = 3;
@@ -251,6 +255,18 @@ fn timed(narrator: &Narrator<'_>, clause: String) -> String {
     }
 }
 
+/// The caption of a command that was carried out, unless the events that follow describe it.
+pub(super) fn applied(narrator: &Narrator<'_>, command: &Command) -> Option<String> {
+    let centres = narrator.view.map(DataCentres::of).unwrap_or_default();
+    let sentence = with_time(narrator, command_words(command, narrator.names, &centres)?);
+    Some(match (command, command.started_fault()) {
+        (Command::Machine(node, _), Some(kind)) => {
+            with_data_centre(narrator, sentence, *node, kind)
+        }
+        _ => sentence,
+    })
+}
+
 /// Adds that request to a whole sentence about a fault.
 pub(super) fn with_time(narrator: &Narrator<'_>, sentence: String) -> String {
     match during(narrator) {
@@ -268,7 +284,27 @@ pub(super) fn up_or_down(it: &Narrator<'_>, own: NodeId, is_up: bool) -> String 
         ..=1 => format!("{} {one}", it.names.node(own)),
         _ => format!("{} {many}", nodes(it.names, &all)),
     };
-    timed(it, clause)
+    let sentence = timed(it, clause);
+    if is_up { sentence } else { with_data_centre(it, sentence, own, FaultKind::Crash) }
+}
+
+/// Adds to the sentence about a node's fault that all of its data centre now has that fault.
+fn with_data_centre(
+    narrator: &Narrator<'_>,
+    sentence: String,
+    node: NodeId,
+    kind: FaultKind,
+) -> String {
+    let Some(view) = narrator.view else { return sentence };
+    let centres = DataCentres::of(view);
+    let whole = centres.among(&affected_nodes(view, kind));
+    let own = whole.iter().find(|centre| centre.has(node.into()));
+    match (own, FaultWords::of(kind, None).status.map(|status| status.headline)) {
+        (Some(centre), Some(Headline::Nodes(predicate))) => {
+            format!("{sentence} All of {} {}.", centre.zone, predicate.one)
+        }
+        _ => sentence,
+    }
 }
 
 /// A caption does not quote the script, which the user may never have seen.
@@ -368,12 +404,11 @@ pub(super) fn disk_change(
 /// In All keys: the faults, and what they have done to the replicas.
 pub(super) fn damage(view: &View, placement: &Placement) -> Option<String> {
     let inventory = &placement.inventory;
-    let down = || affected_nodes(view, FaultKind::Crash).into_iter();
-    let fault = match down().count() {
+    let down = affected_nodes(view, FaultKind::Crash);
+    let fault = match down.len() {
         0 if view.links.cuts.is_empty() => String::new(),
         0 => format!("{} ", blocked_links(view)),
-        1 => format!("{} is down. ", named(view, down())),
-        _ => format!("{} are down. ", named(view, down())),
+        _ => format!("{} ", faulty_nodes(view, &down, DOWN, MOST_NAMED + 1)),
     };
     let Damage { stale, missing, hints, conflicts } = inventory.damage;
     let mut parts = Vec::new();

@@ -17,7 +17,7 @@ use crate::phrases::{Names, isolated, key_words, listed};
 /// How many records are searched for the other events of a request.
 pub(super) const MOST_READ: usize = 2_000;
 /// More nodes than this are counted instead of named.
-const MOST_NAMED: usize = 3;
+pub(super) const MOST_NAMED: usize = 3;
 
 /// A record, and what is known when it is worded.
 pub(crate) struct Narrator<'a> {

@@ -15,7 +15,7 @@ use super::narrator::{Narrator, nodes};
 use super::requests::captions as requests;
 use super::{endings, faults, forwarding, handoff, membership, messages, quorum, repair};
 use crate::phrases::members::{self, bad_change};
-use crate::phrases::{blocked_links, command_words, key_words, length, recovery_found, refusal};
+use crate::phrases::{blocked_links, key_words, length, recovery_found, refusal};
 
 /// The caption of All keys or Gossip, which describes the state. Without one, that of the latest
 /// record applies. `routing` says that traffic uses only one side of a partition.
@@ -56,7 +56,7 @@ impl Narrator<'_> {
                     None if messages::is_restored_at_once(self.trace, self.id) => {
                         "The message to drop or delay is no longer sent at this time.".into()
                     }
-                    None => faults::with_time(self, command_words(command, names)?),
+                    None => faults::applied(self, command)?,
                 }
             }
             TraceEvent::CommandRefused { command, why, .. } => faults::rejected(self, command, why),

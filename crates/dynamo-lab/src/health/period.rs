@@ -1,6 +1,6 @@
 //! The period of a run whose requests are counted, and its name.
 
-use dynamo_check::audit::health::{Band, BandKind};
+use dynamo_check::audit::health::{Band, BandKind, FaultName, with_whole_centres};
 use dynamo_sim::{Time, english};
 
 /// A choice of what is counted.
@@ -57,8 +57,16 @@ impl Period {
 
     /// The duration of a band, if that is a fault. Faults with the same times share one period.
     pub fn of_band(band: &Band, bands: &[Band]) -> Option<Period> {
-        // A chart's band has no end while that is still ahead, so its label identifies it.
-        let fault = faults(bands).find(|it| it.from == band.from && it.label == band.label)?;
+        // A chart's band has no end while that is still ahead, so its name identifies it. The band of
+        // a whole data centre begins with that of its last node.
+        let pressed = band.fault.as_ref()?;
+        let is_of_centre = |other: &Band| {
+            let own = other.fault.as_ref().filter(|own| own.noun == pressed.noun);
+            let centre = own.and_then(|own| own.centre.as_ref());
+            centre.is_some_and(|centre| Some(&centre.name) == pressed.node.as_ref())
+        };
+        let mut begun = faults(bands).filter(|other| other.from == band.from);
+        let fault = begun.find(|other| other.label == band.label || is_of_centre(other))?;
         faults(bands).position(|it| has_same_times(it, fault)).map(Period::Fault)
     }
 
@@ -122,7 +130,16 @@ fn latest_faults(bands: &[Band], now: Time) -> Vec<&Band> {
 /// Such as "the crash of n2 and n3 and the partition". Each kind of fault is named once.
 fn names(bands: &[&Band]) -> String {
     let mut kinds: Vec<(&str, Vec<&str>)> = Vec::new();
-    for fault in bands.iter().filter_map(|band| band.fault.as_ref()) {
+    let bands: Vec<Band> = bands.iter().copied().cloned().collect();
+    let bands = with_whole_centres(&bands);
+    let all = || bands.iter().filter_map(|band| band.fault.as_ref());
+    // A data centre stands for its nodes, also for those whose faults have lasted longer.
+    let is_in_named_centre = |fault: &FaultName| {
+        let centre = fault.centre.as_ref().map(|centre| &centre.name);
+        centre.is_some()
+            && all().any(|other| other.noun == fault.noun && other.node.as_ref() == centre)
+    };
+    for fault in all().filter(|fault| !is_in_named_centre(fault)) {
         if kinds.iter().all(|(noun, _)| *noun != fault.noun) {
             kinds.push((fault.noun, Vec::new()));
         }

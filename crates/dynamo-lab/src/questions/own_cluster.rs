@@ -39,7 +39,7 @@ impl LabQuestion {
             _ => {}
         }
         let median = |setup: &Setup| quantiles(setup.latency)[0].as_micros();
-        let (theirs, ours) = (median(&own), median(setup) + setup.zone_delay.as_micros());
+        let (theirs, ours) = (median(&own), median(setup) + setup.longest_delay().as_micros());
         let mut longest = 0;
         for line in &mut script.lines {
             // The questions have no zones, and a new node must not add one.

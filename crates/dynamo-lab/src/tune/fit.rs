@@ -89,7 +89,8 @@ impl Request<'_> {
         let [median, p99] = message.map(Duration::micros);
         let latency = Latency::from(Model::Lognormal { median, p99 });
         let (nodes, centres) = (u64::from(inputs.nodes), u64::from(inputs.data_centres));
-        let wan = |a: u64, b: u64| u64::from(a % centres != b % centres) * inputs.delay.as_micros();
+        let geography = inputs.geography();
+        let wan = |a: u64, b: u64| geography.delay_between(a as u16 + 1, b as u16 + 1).as_micros();
         let (quorum, disk) = match is_write {
             true => (it.w, timing.disk_write(inputs.system)),
             false => (it.r, timing.disk_read()),

@@ -2,25 +2,24 @@
 
 use std::fmt::Display;
 
-use dynamo_core::collections::Set;
-use dynamo_core::{Duration, Strictness};
+use dynamo_core::{Duration, Strictness, Zone};
 use dynamo_sim::latency::{Latency, Model};
 use dynamo_sim::randomness::Seed;
 use dynamo_sim::rate::Rate;
-use dynamo_sim::script::{MAX_NODES, Workload};
+use dynamo_sim::script::{MAX_NODES, Workload, ZoneDelay, ZoneDelays};
 use dynamo_sim::time::duration;
-use dynamo_sim::{Command, Script, View};
+use dynamo_sim::{Command, Script, View, english};
 use strum::{EnumString, IntoStaticStr, VariantArray};
 
 use super::{Configuration, Requirement, Requirements, parse};
 use crate::csv::decimal;
-use crate::data_centres::DEFAULT_DELAY;
+use crate::data_centres::{Geography, MAX_DELAY};
 use crate::histogram::{Histogram, SampleRun};
 
-const MAX_DATA_CENTRES: u16 = 5;
+pub(super) const MAX_DATA_CENTRES: u16 = 5;
+const DEFAULT_DELAY: Duration = Duration::millis(40);
 /// With these, the scaled timeouts stay below the simulator's limit of a minute.
 pub(super) const MAX_LATENCY: Duration = Duration::seconds(2);
-const MAX_DELAY: Duration = Duration::seconds(1);
 const MAX_DISK: Duration = Duration::millis(100);
 const MAX_TARGET: Duration = Duration::seconds(60);
 
@@ -122,7 +121,9 @@ impl System {
 pub enum TuneInput {
     Nodes,
     DataCentres,
+    Names,
     Delay,
+    Delays,
     #[strum(serialize = "p50")]
     Median,
     P99,
@@ -152,7 +153,9 @@ impl TuneInput {
         match self {
             TuneInput::Nodes => "Nodes",
             TuneInput::DataCentres => "Data centres",
+            TuneInput::Names => "Their names",
             TuneInput::Delay => "Delay (ms)",
+            TuneInput::Delays => "Pairs with another delay (ms)",
             TuneInput::Median => "p50 (ms)",
             TuneInput::P99 => "p99 (ms)",
             TuneInput::Reads => "Reads (%)",
@@ -175,8 +178,11 @@ impl TuneInput {
 pub struct Inputs {
     pub(super) nodes: u16,
     pub(super) data_centres: u16,
-    /// Added to each message between data centres.
-    pub(super) delay: Duration,
+    /// The names of the first data centres. The others are numbered.
+    names: Vec<String>,
+    /// Added to each message between data centres, unless `delays` lists their pair.
+    delay: Duration,
+    delays: ZoneDelays,
     /// Of one message in one direction, or of a read if `measured_at` is set.
     pub(super) median: Duration,
     pub(super) p99: Duration,
@@ -203,7 +209,9 @@ impl Default for Inputs {
         Inputs {
             nodes: 5,
             data_centres: 1,
+            names: Vec::new(),
             delay: DEFAULT_DELAY,
+            delays: ZoneDelays::default(),
             median: Duration::millis(4),
             p99: Duration::millis(15),
             reads: Workload::default().reads,
@@ -226,7 +234,7 @@ impl Default for Inputs {
 
 impl Inputs {
     /// The defaults with these changes. A number without a unit is in milliseconds or percent.
-    /// Each text for the candidates adds to them.
+    /// Each text for the candidates adds to them. Without a number of data centres, their names give it.
     pub fn read(texts: &[(TuneInput, &str)]) -> Result<Inputs, (TuneInput, String)> {
         let mut inputs = Inputs::default();
         // Configurations depend on the numbers of nodes and data centres.
@@ -234,6 +242,9 @@ impl Inputs {
         for is_late in [false, true] {
             for (input, text) in texts.iter().filter(|it| is_configuration(it.0) == is_late) {
                 inputs.set(*input, text.trim()).map_err(|error| (*input, error))?;
+            }
+            if texts.iter().all(|(input, _)| *input != TuneInput::DataCentres) {
+                inputs.data_centres = inputs.names.len().max(1) as u16;
             }
         }
         inputs.contradiction().map_or(Ok(inputs), Err)
@@ -244,22 +255,14 @@ impl Inputs {
             let count = text.parse().ok().filter(|count| (1..=most).contains(count));
             count.ok_or_else(|| format!("Enter a whole number from 1 to {most}."))
         };
-        let time = |least: u64, most: Duration| {
-            let time = parse::time(&parse::with_point(text)?);
-            let time = time.filter(|time| (Duration::micros(least)..=most).contains(time));
-            time.ok_or_else(|| {
-                format!(
-                    "Enter a time from {} to {} ms.",
-                    millis(Duration::micros(least)),
-                    millis(most)
-                )
-            })
-        };
+        let time = |least, most| parse::time_between(text, Duration::micros(least), most);
         let optional = || (!text.is_empty()).then(|| time(1, MAX_LATENCY)).transpose();
         match input {
             TuneInput::Nodes => self.nodes = count(MAX_NODES)?,
             TuneInput::DataCentres => self.data_centres = count(MAX_DATA_CENTRES)?,
+            TuneInput::Names => self.names = parse::names(text)?,
             TuneInput::Delay => self.delay = time(0, MAX_DELAY)?,
+            TuneInput::Delays => self.delays = parse::delays(text)?,
             TuneInput::Median => self.median = time(1, MAX_LATENCY)?,
             TuneInput::P99 => self.p99 = time(1, MAX_LATENCY)?,
             TuneInput::Target => self.target = time(1, MAX_TARGET)?,
@@ -315,6 +318,35 @@ impl Inputs {
     /// The number of data centres.
     pub fn data_centres(&self) -> u8 {
         self.data_centres as u8
+    }
+
+    /// The names of the data centres and the delays between them.
+    pub(super) fn geography(&self) -> Geography {
+        let name = |index: usize| self.names.get(index).cloned().unwrap_or_else(|| numbered(index));
+        let names = (0..self.data_centres.into()).map(name).collect();
+        Geography { names, usual_delay: self.delay, delays: self.delays.clone() }
+    }
+
+    /// A name or a pair that does not fit the data centres.
+    fn wrong_geography(&self) -> Option<(TuneInput, String)> {
+        let (count, names) = (usize::from(self.data_centres), self.geography().names);
+        if self.names.len() > count {
+            let most = english::counted(count, "name");
+            return Some((
+                TuneInput::Names,
+                format!("Enter at most {most}, or more data centres."),
+            ));
+        }
+        if let Some(name) = names[self.names.len()..].iter().find(|name| self.names.contains(name))
+        {
+            let error = format!("Two data centres are called {name}. Enter a name for each.");
+            return Some((TuneInput::Names, error));
+        }
+        let unknown = self.delays.unknown_zone(&|name| names.iter().any(|known| known == name))?;
+        let known = english::listed(&names);
+        let error =
+            format!("No data centre is called {unknown}. Enter pairs of {known}, or other names.");
+        Some((TuneInput::Delays, error))
     }
 
     /// Whether the user has stated this requirement.
@@ -374,7 +406,7 @@ impl Inputs {
         let Some(it) = self.measured_at else {
             return writes.and(wrong("Enter the N/R/W at which the writes were measured.".into()));
         };
-        let round_trip = Duration::micros(2 * self.delay.as_micros());
+        let round_trip = Duration::micros(2 * self.geography().shortest_delay().as_micros());
         let is_too_fast = |quorum: u8, median: Duration| {
             let local = it.n.div_ceil(self.data_centres as u8);
             it.mode != Strictness::Local && quorum > local && median <= round_trip
@@ -411,7 +443,7 @@ impl Inputs {
                 format!("This failure needs more nodes. Enter at least {least_nodes}."),
             ))
         } else {
-            self.wrong_measurement()
+            self.wrong_geography().or_else(|| self.wrong_measurement())
         }
     }
 
@@ -420,7 +452,14 @@ impl Inputs {
         match input {
             TuneInput::Nodes => self.nodes.to_string(),
             TuneInput::DataCentres => self.data_centres.to_string(),
+            TuneInput::Names => self.names.join(","),
             TuneInput::Delay => millis(self.delay),
+            TuneInput::Delays => {
+                let show = |ZoneDelay { zones: [one, other], delay }: &ZoneDelay| {
+                    format!("{one}/{other}:{}", millis(*delay))
+                };
+                self.delays.pairs().iter().map(show).collect::<Vec<_>>().join(",")
+            }
             TuneInput::Median => millis(self.median),
             TuneInput::P99 => millis(self.p99),
             TuneInput::Reads => decimal(self.read_share() * 100.0),
@@ -477,17 +516,19 @@ impl Inputs {
     pub fn of(script: &Script, view: &View) -> Inputs {
         let mut inputs = Inputs::default();
         let members = view.ring.members();
-        let zones: Set<_> = members.iter().map(|member| &member.zone).collect();
+        let mut zones: Vec<&Zone> = Vec::new();
+        for member in members {
+            if !zones.contains(&&member.zone) {
+                zones.push(&member.zone);
+            }
+        }
         inputs.nodes = members.len() as u16;
         inputs.data_centres = MAX_DATA_CENTRES.min(zones.len() as u16);
         let [median, p99] = quantiles(view.settings.latency);
         (inputs.median, inputs.p99) = (median.min(MAX_LATENCY), p99.min(MAX_LATENCY));
         inputs.disk = quantiles(script.setup.disk_write)[0].clamp(Duration::micros(1), MAX_DISK);
         if zones.len() > 1 {
-            let far = view.settings.zone_latency.map_or(median, |it| quantiles(it)[0]);
-            let delay = script.setup.zone_delay.as_micros() + far.as_micros();
-            inputs.delay =
-                MAX_DELAY.min(Duration::micros(delay.saturating_sub(median.as_micros())));
+            inputs.copy_geography(&zones[..inputs.data_centres.into()], view);
         }
         for line in &script.lines {
             if let Command::Workload(workload) = &line.command {
@@ -496,7 +537,7 @@ impl Inputs {
         }
         // Most of the grid cannot show p99.9.
         inputs.percentile = 990;
-        let wan = if zones.len() > 1 { inputs.delay.as_micros() } else { 0 };
+        let wan = inputs.geography().longest_delay().as_micros();
         let slowest = 10 * inputs.p99.as_micros() + 4 * (wan + inputs.disk.as_micros());
         inputs.target = inputs.target.max(Duration::micros(slowest.next_multiple_of(100_000)));
         inputs.required = (inputs.required)
@@ -512,6 +553,33 @@ impl Inputs {
         }
         inputs
     }
+
+    /// Takes the names and the delays of a run's zones. A latency distribution across zones counts
+    /// as a delay.
+    fn copy_geography(&mut self, zones: &[&Zone], view: &View) {
+        let near = quantiles(view.settings.latency)[0];
+        let far = view.settings.zone_latency.map_or(near, |latency| quantiles(latency)[0]);
+        let delay = |one, other| {
+            let total = view.links.delay_between(one, other).as_micros() + far.as_micros();
+            MAX_DELAY.min(Duration::micros(total.saturating_sub(near.as_micros())))
+        };
+        self.names = zones.iter().map(ToString::to_string).collect();
+        self.delay = delay(zones[0], zones[1]);
+        let mut delays = ZoneDelays::default();
+        for (index, one) in zones.iter().enumerate() {
+            for other in &zones[index + 1..] {
+                delays.set(one.as_str(), other.as_str(), delay(one, other));
+            }
+        }
+        if delays.pairs().iter().any(|pair| pair.delay != self.delay) {
+            self.delays = delays;
+        }
+    }
+}
+
+/// The name of a data centre that the user has not named.
+fn numbered(index: usize) -> String {
+    format!("dc{}", index + 1)
 }
 
 pub(super) fn millis(time: Duration) -> String {

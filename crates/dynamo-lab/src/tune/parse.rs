@@ -1,9 +1,12 @@
 //! Reads inputs as people and monitoring tools write them.
 
 use dynamo_core::{Duration, Strictness};
+use dynamo_sim::script::ZoneDelays;
 use dynamo_sim::time::duration;
 
+use super::inputs::{MAX_DATA_CENTRES, millis};
 use super::{Configuration, Inputs, Requirement, Requirements};
+use crate::data_centres::{MAX_DELAY, check_name};
 
 const CONFIGURATION: &str = "Enter N/R/W such as 3/2/2, 3/1/1/sloppy, 6/2/2/local or 3/QUORUM/ONE.";
 
@@ -16,6 +19,42 @@ pub(super) fn with_point(text: &str) -> Result<String, String> {
         }
         _ => Ok(format!("{whole}.{rest}")),
     }
+}
+
+/// A time between two inclusive bounds. The error says what to enter.
+pub(crate) fn time_between(
+    text: &str,
+    least: Duration,
+    most: Duration,
+) -> Result<Duration, String> {
+    let time = time(&with_point(text)?).filter(|time| (least..=most).contains(time));
+    time.ok_or_else(|| format!("Enter a time from {} to {} ms.", millis(least), millis(most)))
+}
+
+/// The names of data centres, with commas or spaces between them.
+pub(super) fn names(text: &str) -> Result<Vec<String>, String> {
+    let mut names = Vec::new();
+    let words = text.split(|letter: char| letter == ',' || letter.is_whitespace());
+    for name in words.filter(|word| !word.is_empty()) {
+        if names.len() == usize::from(MAX_DATA_CENTRES) {
+            return Err(format!("Enter at most {MAX_DATA_CENTRES} names."));
+        }
+        check_name(name, &names)?;
+        names.push(name.into());
+    }
+    Ok(names)
+}
+
+/// Pairs of data centres with their delays, as in `east/west: 35, east/south: 70`.
+pub(super) fn delays(text: &str) -> Result<ZoneDelays, String> {
+    let read_delay = |delay: &str| {
+        let delay = time_between(delay, Duration::ZERO, MAX_DELAY);
+        delay.map_err(|_| {
+            format!("pairs of zones, each with a delay from 0 to {} ms", millis(MAX_DELAY))
+        })
+    };
+    let delays = ZoneDelays::parse(text, &read_delay);
+    delays.map_err(|expected| format!("Enter {}.", expected.replace("zones", "data centres")))
 }
 
 /// A time, rounded to microseconds. Without a unit it is in milliseconds.

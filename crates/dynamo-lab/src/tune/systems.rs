@@ -14,7 +14,7 @@ const MAX_RACK_DELAY: Duration = Duration::millis(2);
 impl Inputs {
     /// Whether the sites are so close that waiting for another costs less than more replicas do.
     pub(super) fn has_racks(&self) -> bool {
-        self.delay <= MAX_RACK_DELAY && self.data_centres >= MIN_RF.into()
+        self.data_centres >= MIN_RF.into() && self.geography().longest_delay() <= MAX_RACK_DELAY
     }
 }
 

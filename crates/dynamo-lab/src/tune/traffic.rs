@@ -5,12 +5,12 @@
 
 use dynamo_analysis::timeouts::Timeouts;
 use dynamo_core::{Duration, Strictness};
-use dynamo_sim::{Time, english};
+use dynamo_sim::script::FIELDS;
+use dynamo_sim::{Setup, Time, english};
 
 use super::fit::Timing;
 use super::inputs::millis;
 use super::{Configuration, Inputs, Scenario, System, TuneInput};
-use crate::data_centres;
 use crate::measure::Scope;
 
 /// Requests of one run are correlated, so runs are short.
@@ -42,7 +42,7 @@ impl<'a> Traffic<'a> {
     pub(super) fn new(inputs: &'a Inputs, timing: Timing, scenario: Scenario) -> Self {
         let nodes = u64::from(inputs.nodes);
         let keys = nodes * 10_u64.div_ceil(nodes).max(2);
-        let delay = if inputs.data_centres > 1 { inputs.delay } else { Duration::ZERO };
+        let delay = inputs.geography().longest_delay();
         let [median, p99] = [0, 1].map(|it| timing.messages[0][it].max(timing.messages[1][it]));
         let message = [median, p99].map(Duration::micros);
         let timeouts = Timeouts::for_network(message, delay, Duration::micros(timing.disk));
@@ -190,15 +190,7 @@ impl<'a> Traffic<'a> {
         let (inputs, timing) = (self.inputs, self.timing);
         let ms = |micros| millis(Duration::micros(micros));
         let nodes = english::counted(inputs.nodes, "node");
-        let mut text = match inputs.data_centres {
-            1 => nodes,
-            count => {
-                format!(
-                    "{nodes} in {count} data centres {} ms apart",
-                    inputs.text(TuneInput::Delay)
-                )
-            }
-        };
+        let mut text = nodes + &distances(inputs);
         let [reads, writes] =
             timing.messages.map(|it| format!("{} ms (p99 {} ms)", ms(it[0]), ms(it[1])));
         text.extend([", one-way message latency ", &reads]);
@@ -232,17 +224,31 @@ fn list(inputs: &Inputs, letter: char, is_listed: &dyn Fn(u16) -> bool) -> Strin
     (1..=inputs.nodes).filter(|it| is_listed(*it)).map(|it| format!(" {letter}{it}")).collect()
 }
 
-/// The setup fields for zones.
+/// The setup fields for zones, each after a space.
 fn zones(inputs: &Inputs) -> String {
-    let Inputs { data_centres: count, delay, .. } = *inputs;
-    if count == 1 {
+    if inputs.data_centres == 1 {
         return String::new();
     }
-    let [nodes, clients] = ['n', 'c'].map(|letter| {
-        let members = |zone: u16| list(inputs, letter, &|node| node % count == zone % count);
-        let zones =
-            (1..=count).map(|zone| format!("{}:{}", data_centres::zone(zone), members(zone)));
-        zones.collect::<Vec<_>>().join(", ")
-    });
-    format!(" zones=\"{nodes}\" client-zones=\"{clients}\" zone-delay={delay}")
+    let mut setup = Setup { nodes: inputs.nodes, ..Setup::default() };
+    inputs.geography().place(&mut setup, inputs.nodes);
+    let names = ["zones", "client-zones", "zone-delay", "zone-delays"];
+    let fields = FIELDS.iter().filter(|field| names.contains(&field.name));
+    fields.map(|field| format!(" {}=\"{}\"", field.name, (field.show)(&setup))).collect()
+}
+
+/// What follows the number of nodes: ` in 3 data centres 40 ms apart`.
+fn distances(inputs: &Inputs) -> String {
+    let (count, geography) = (inputs.data_centres, inputs.geography());
+    let longest = geography.longest_delay();
+    if count == 1 {
+        String::new()
+    } else if geography.shortest_delay() == longest {
+        format!(" in {count} data centres {} ms apart", millis(longest))
+    } else {
+        let show = |([one, other], delay): ([&str; 2], _)| {
+            format!("{one} to {other} {} ms", millis(delay))
+        };
+        let pairs: Vec<String> = geography.pairs().into_iter().map(show).collect();
+        format!(" in {count} data centres ({})", pairs.join(", "))
+    }
 }

@@ -249,7 +249,8 @@ fn inputs_start_from_the_cluster_as_it_is_now() {
                    at 0s workload reads=0.8 length=1s\nat 15s crash n2";
     assert_eq!(of(changed), inputs("nodes=7&p50=9&p99=30&reads=80&percentile=99&target=400"));
     let zones = "nodes=4 zones=\"a: n1 n2, b: n3 n4\" zone-delay=25ms\nat 1s crash zone b";
-    let with_own_quorum = "nodes=4&data-centres=2&delay=25&percentile=99&candidate=3/2/2/sloppy";
+    let with_own_quorum =
+        "nodes=4&data-centres=2&names=a,b&delay=25&percentile=99&candidate=3/2/2/sloppy";
     assert_eq!(of(zones), inputs(with_own_quorum));
     let other = of("latency=exponential-10ms\nat 1s cut n1 from n2");
     let number = |input| other.text(input).parse::<f64>().expect("a number");

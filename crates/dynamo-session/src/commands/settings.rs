@@ -85,7 +85,7 @@ pub fn help(spec: &SettingSpec, initial: &str) -> String {
 }
 
 /// What people also call some settings.
-const OTHER_NAMES: [(&str, &str); 8] = [
+const OTHER_NAMES: [(&str, &str); 9] = [
     ("nodes", "number of nodes, cluster size"),
     ("tokens", "number of virtual nodes, vnodes"),
     ("loss", "packet loss, dropped messages"),
@@ -94,6 +94,7 @@ const OTHER_NAMES: [(&str, &str); 8] = [
     ("client-zones", DATA_CENTRES),
     ("zone-latency", DATA_CENTRES),
     ("zone-delay", DATA_CENTRES),
+    ("zone-delays", DATA_CENTRES),
 ];
 const DATA_CENTRES: &str = "data centres, centers, datacentres, datacenters, DCs, racks, regions";
 
@@ -162,10 +163,10 @@ mod tests {
     #[test]
     fn zones_are_found_by_the_names_that_other_systems_give_them() {
         for query in ["data centre", "Data centers", "datacenter", "dc", "DC", "rack"] {
-            let zones = ["zones", "client-zones", "zone-latency", "zone-delay"];
+            let zones = ["zones", "client-zones", "zone-latency", "zone-delay", "zone-delays"];
             assert_eq!(found(query), zones, "{query}");
         }
-        assert_eq!(found("dc delay"), ["zone-delay"]);
+        assert_eq!(found("dc delay"), ["zone-delay", "zone-delays"]);
     }
 
     #[test]

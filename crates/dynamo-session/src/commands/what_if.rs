@@ -15,6 +15,7 @@ use dynamo_sim::{Command, Moment, Script, Setup, Time, View};
 use itertools::Itertools;
 
 use super::forms;
+use super::quorum::QuorumState;
 use super::settings::{PARTITIONING, Values};
 
 /// A title counts the settings if there are more than this.
@@ -74,6 +75,19 @@ impl WhatIf {
     /// One setting with its value.
     pub(crate) fn setting(name: &'static str, value: &str) -> WhatIf {
         WhatIf::new(vec![(name, value.into())])
+    }
+
+    /// Another mode for a script, with the R and W that follow from it. They rely on the N of `state`,
+    /// which a command may have changed.
+    fn mode(script: &Script, state: &QuorumState, mode: Strictness) -> Option<WhatIf> {
+        let settings = state.change_to(mode).ok()?;
+        let described = settings.iter().map(|setting| setting.describe());
+        let mut fields: Vec<_> = described.map(|(spec, value)| (spec.name, value)).collect();
+        let n = state.quorum.0;
+        if fields.len() > 1 && own_values(script, "n") != [script.setup.quorum.n().to_string()] {
+            fields.push(("n", n.to_string()));
+        }
+        Some(WhatIf::new(fields))
     }
 
     /// Last write wins, or else siblings.

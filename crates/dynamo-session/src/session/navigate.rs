@@ -1,6 +1,5 @@
 //! The actions that lead to another document, or to another state of the open one.
 
-use dynamo_lab::data_centres::DataCentres;
 use dynamo_sim::Setup;
 use dynamo_sim::history::Saved;
 use dynamo_sim::history::link::Link;
@@ -38,7 +37,7 @@ pub enum Navigate {
     /// Starts a new document with so many nodes.
     NewCluster(u16),
     /// Starts a new document with a cluster in several data centres.
-    NewDataCentres(DataCentres),
+    NewDataCentres(Box<Setup>),
     /// Turns to free play. A run that the user is playing with comes along.
     FreePlay,
     /// Returns to the run that waits in free play, as Back does.
@@ -79,9 +78,7 @@ impl Session {
             Navigate::NewCluster(nodes) => {
                 navigation.new_cluster(playback, Setup { nodes, ..free_play() }, slide);
             }
-            Navigate::NewDataCentres(centres) => {
-                navigation.new_cluster(playback, centres.applied_to(free_play()), slide);
-            }
+            Navigate::NewDataCentres(setup) => navigation.new_cluster(playback, *setup, slide),
             Navigate::FreePlay => navigation.turn_to_free_play(playback),
             Navigate::OwnRun => navigation.return_to_own(playback),
             Navigate::Revisit(handle) => navigation.revisit(playback, handle),

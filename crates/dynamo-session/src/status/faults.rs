@@ -2,12 +2,13 @@
 
 use dynamo_analysis::condition::{ending_commands, is_affected};
 use dynamo_core::config::Detector;
-use dynamo_explain::phrases::{FaultWords, Headline, Names, StatusWords};
+use dynamo_explain::phrases::{FaultWords, Headline, Names, StatusWords, faulty_nodes};
+use dynamo_sim::data_centres::DataCentres;
 use dynamo_sim::rate::Rate;
 use dynamo_sim::script::FaultKind;
 use dynamo_sim::{Command, Script, View};
 
-use super::{ClusterProblem, Concern, Remedy, named};
+use super::{ClusterProblem, Concern, MOST_NAMED, Remedy};
 use crate::trace::shared::SharedRun;
 
 /// All faults, the most serious first.
@@ -52,7 +53,7 @@ fn last_crash(script: &Script, command: &Command) -> Option<usize> {
 fn problem(view: &View, words: &StatusWords, ends: Vec<Command>) -> ClusterProblem {
     let headline = headline(view, &words.headline, &ends);
     let mut remedies = Vec::new();
-    for end in ends {
+    for end in by_data_centre(view, ends) {
         let target = target(view, &end);
         let remedy = Remedy::new(format!("{} {target}", words.remedy), end);
         remedies.push(match words.headline {
@@ -64,13 +65,33 @@ fn problem(view: &View, words: &StatusWords, ends: Vec<Command>) -> ClusterProbl
     ClusterProblem { remedies, ..ClusterProblem::new(Concern::Fault, headline, "") }
 }
 
+/// These commands, with one restart for each data centre that is down as a whole.
+fn by_data_centre(view: &View, ends: Vec<Command>) -> Vec<Command> {
+    let restarted = |end: &Command| match end {
+        Command::Restart(node) => Some(*node),
+        _ => None,
+    };
+    let centres = DataCentres::of(view);
+    let down = centres.among(&Vec::from_iter(ends.iter().filter_map(restarted)));
+    let mut merged = Vec::new();
+    for end in ends {
+        let centre =
+            restarted(&end).and_then(|node| down.iter().find(|centre| centre.has(node.into())));
+        let end = centre.map_or(end, |centre| Command::RestartZone(centre.zone.clone()));
+        if !merged.contains(&end) {
+            merged.push(end);
+        }
+    }
+    merged
+}
+
 fn headline(view: &View, headline: &Headline, ends: &[Command]) -> String {
     match headline {
         Headline::Nodes(predicate) => {
             let nodes = Vec::from_iter(ends.iter().filter_map(Command::faulty_node));
-            format!("{} {}.", named(view, &nodes), predicate.for_count(nodes.len()))
+            faulty_nodes(view, &nodes, *predicate, MOST_NAMED)
         }
-        Headline::Network(sentence) => sentence(view).into(),
+        Headline::Network(sentence) => sentence(view),
         Headline::Counted(forms) if ends.len() == 1 => format!("A {}.", forms.one),
         Headline::Counted(forms) => format!("{} {}.", ends.len(), forms.several),
     }
@@ -81,6 +102,7 @@ fn target(view: &View, end: &Command) -> String {
     let name = |endpoint| Names::of(view).list(&[endpoint]);
     match end {
         Command::Link(link) => format!("{} → {}", name(link.from), name(link.to)),
+        Command::RestartZone(zone) => zone.to_string(),
         Command::Message(message, _) => name(message.to),
         _ => end.faulty_node().map_or_else(|| "the network".into(), |node| view.name(node)),
     }

@@ -1,5 +1,7 @@
 //! What was typed into a dialog, and is kept because Back or Escape may close that by accident.
 
+use dynamo_lab::data_centres::new_cluster::ClusterForm;
+
 use crate::overlays::Proposal;
 
 /// The title and the description of an embed.
@@ -19,6 +21,8 @@ pub enum DraftChange {
         /// The user's texts.
         texts: EmbedTexts,
     },
+    /// Keeps what is entered in New cluster.
+    EditCluster(Box<ClusterForm>),
 }
 
 /// The user's edits of what dialogs propose.
@@ -27,6 +31,8 @@ pub struct DialogDrafts {
     /// The values for a conflict that have not been put yet. It is one text, so that a reload can
     /// keep it: the proposal's key and values, then the user's two values, with NULs between them.
     pub conflict_text: String,
+    /// What is entered in New cluster.
+    pub cluster: ClusterForm,
     /// The texts that Share has proposed for the embed of a lesson, and the user's edit of them.
     retitled: Option<(EmbedTexts, EmbedTexts)>,
 }
@@ -43,6 +49,7 @@ impl DialogDrafts {
             DraftChange::EditConflict(proposal, [one, other]) => {
                 self.conflict_text = format!("{}{one}\0{other}", prefix(&proposal));
             }
+            DraftChange::EditCluster(form) => self.cluster = *form,
             DraftChange::ConflictText(text) => self.conflict_text = text,
             DraftChange::EditEmbedTexts { proposed, texts } => {
                 self.retitled = Some((proposed, texts))

@@ -57,7 +57,7 @@ pub(crate) const MERKLE_REPAIR: Example = Example {
 };
 
 /// Every example. Links contain these names, so none may be removed or changed.
-pub const RUNS: [Example; 21] = [
+pub const RUNS: [Example; 22] = [
     SLOPPY_AGAINST_STRICT,
     famous!("the-write-that-survives", "a-write-survives-a-dead-primary"),
     famous!("two-carts-merged-by-hand", "two-writers-leave-siblings-that-a-client-merges-by-hand"),
@@ -100,6 +100,7 @@ pub const RUNS: [Example; 21] = [
     famous!("replace-a-node", "a-replacement-takes-over-the-tokens-of-a-dead-node")
         .staged(ALL_KEYS),
     famous!("two-data-centres", "a-local-quorum-does-not-wait-for-the-other-data-centre"),
+    famous!("data-centre-cut-off", "a-strict-quorum-fails-in-the-data-centre-that-is-cut-off"),
 ];
 
 /// The names of the examples under the topics of the lessons, in order.
@@ -115,7 +116,7 @@ const BY_TOPIC: [(&str, &[&str]); 6] = [
             "hint-window",
         ],
     ),
-    ("Partitioning and replication", &["figure-2", "two-data-centres"]),
+    ("Partitioning and replication", &["figure-2", "two-data-centres", "data-centre-cut-off"]),
     (
         "Versions and conflicts",
         &[
@@ -146,7 +147,7 @@ const UNLISTED: [&str; 6] = [
 
 /// Examples with one decision changed, each under the name of its example and with the label of
 /// its button. They have transcripts too, so their stories are checked like the others.
-const VARIATIONS: [(&str, Example); 5] = [
+const VARIATIONS: [(&str, Example); 7] = [
     (
         "Try an unlimited hint window",
         famous!("hint-window", "without-a-hint-window-a-replica-gets-every-write-that-it-missed"),
@@ -169,6 +170,20 @@ const VARIATIONS: [(&str, Example); 5] = [
         famous!(
             "two-data-centres",
             "a-strict-majority-waits-for-the-other-data-centre-and-fails-without-it"
+        ),
+    ),
+    (
+        "Try a sloppy quorum",
+        famous!(
+            "data-centre-cut-off",
+            "a-sloppy-quorum-needs-a-fallback-in-the-data-centre-that-is-cut-off"
+        ),
+    ),
+    (
+        "Try a local quorum",
+        famous!(
+            "data-centre-cut-off",
+            "a-local-quorum-returns-an-old-value-in-the-data-centre-that-is-cut-off"
         ),
     ),
 ];
@@ -288,8 +303,9 @@ mod tests {
         let ring = |setup: Setup| (setup.nodes, setup.strategy, setup.tokens, setup.layout.even);
         let free_play = ring(Setup::default().evenly_spaced());
         let others = all().filter(|run| ring(parsed(*run).setup) != free_play);
-        let zones = "two-data-centres";
-        let expected = ["figure-2", "figure-3", "a-newcomer-moves-in", zones, zones];
+        let [two, three] = ["two-data-centres", "data-centre-cut-off"];
+        let expected =
+            ["figure-2", "figure-3", "a-newcomer-moves-in", two, three, two, three, three];
         assert_eq!(others.map(|run| run.name).collect::<Vec<_>>(), expected);
         assert!(all().all(|run| parsed(run).setup.tokens == 1));
     }

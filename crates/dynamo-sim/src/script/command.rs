@@ -11,6 +11,7 @@ use serde::{Deserialize, Serialize};
 use super::print::{Quoted, Word};
 use super::setting::Setting;
 use super::workload::Workload;
+use super::zone_cut::ZoneCut;
 use crate::latency::Latency;
 use crate::machine::MachineFault;
 use crate::rate::Rate;
@@ -147,8 +148,8 @@ pub enum Cut {
     Groups(Vec<Vec<Endpoint>>),
     /// Nothing passes from the first to the second; the way back works.
     OneWay(Vec<Endpoint>, Vec<Endpoint>),
-    /// Nothing passes between these zones. The world replaces them by groups of their nodes.
-    Zones(Vec<Zone>),
+    /// Sides that name zones. The world replaces each zone by its nodes and clients.
+    Zones(ZoneCut),
 }
 
 /// What differs on one link, in one direction.
@@ -222,11 +223,7 @@ impl fmt::Display for Cut {
                 word = " from ";
                 Ok(())
             }),
-            Cut::Zones(zones) => zones.iter().try_for_each(|zone| {
-                write!(f, "{word}zone {zone}")?;
-                word = " from ";
-                Ok(())
-            }),
+            Cut::Zones(cut) => cut.fmt(f),
         }
     }
 }

@@ -95,7 +95,7 @@ pub static COMMANDS: [CommandSpec; 33] = [
     },
     CommandSpec {
         name: "cut",
-        args: "ENDPOINT... from ENDPOINT... | ENDPOINT... to ENDPOINT... | zone ZONE from zone ZONE",
+        args: "ENDPOINT... from ENDPOINT... | ENDPOINT... to ENDPOINT... | zone ZONE... from zone ZONE...",
         example: "partition n1 n2 from n3 n4 n5",
         menu: &[],
         help: "command-cut",

@@ -130,7 +130,9 @@ impl Attempt {
             _ if spec.field.is_none() || spec.is_live() && !prefers_setup => format!("set {field}"),
             // These are only valid in relation to others.
             "nodes" | "n" | "r" | "w" => SETUP.into(),
-            "client-zones" => format!("setup zones=\"east: n1-n3, west: n4 n5\" {field}"),
+            "client-zones" | "zone-delays" => {
+                format!("setup zones=\"east: n1-n3, west: n4 n5\" {field}")
+            }
             _ => format!("setup {field}"),
         })
     }

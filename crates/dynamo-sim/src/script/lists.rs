@@ -64,7 +64,11 @@ impl fmt::Display for LatencyRule {
 }
 
 /// Splits `left: right, left: right` into at most so many parts. An empty text has none.
-fn parts<'a>(text: &'a str, most: usize, form: &str) -> Result<Vec<(&'a str, &'a str)>, String> {
+pub(super) fn parts<'a>(
+    text: &'a str,
+    most: usize,
+    form: &str,
+) -> Result<Vec<(&'a str, &'a str)>, String> {
     let mut parts = Vec::new();
     for part in text.split(',').filter(|_| !text.trim().is_empty()) {
         if parts.len() == most {

@@ -2,7 +2,7 @@
 
 use super::aliases::{COMMANDS, standard};
 use super::values::node;
-use super::{Command, Cut, Line, Setup, Trigger, home_zone};
+use super::{Command, Line, Setup, Trigger, home_zone};
 
 /// The fields of protocol events whose value is a node.
 pub(super) const NODE_FIELDS: [&str; 6] = ["by", "node", "for", "to", "from", "with"];
@@ -22,14 +22,16 @@ impl Setup {
                 via.map_or(0..0, |via| via..words.len())
             }
             Command::Rot(..) | Command::Misplace(..) => 1..2,
-            Command::CrashZone(_)
-            | Command::RestartZone(_)
-            | Command::Cut(Cut::Zones(_))
-            | Command::Clog(Cut::Zones(_))
-            | Command::HealLinks(Cut::Zones(_)) => 0..0,
+            Command::CrashZone(_) | Command::RestartZone(_) => 0..0,
             _ => 0..words.len(),
         };
-        words[nodes].iter_mut().for_each(|word| self.rename(word));
+        let mut is_zone_name = false;
+        for word in &mut words[nodes] {
+            if !is_zone_name {
+                self.rename(word);
+            }
+            is_zone_name = !is_zone_name && word == "zone";
+        }
         words.join(" ")
     }
 

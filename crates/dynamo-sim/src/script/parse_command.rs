@@ -1,6 +1,6 @@
 //! Reads the arguments of commands that have more than a node.
 
-use dynamo_core::{Change, ClientId, Endpoint, Member, NotFound, RequestId, Zone};
+use dynamo_core::{Change, ClientId, Member, NotFound, RequestId};
 use strum::VariantArray;
 
 use super::command::{Command, ContextChoice, Cut, LinkCommand, OperationCommand, OperationKind};
@@ -13,6 +13,7 @@ use super::token::Token;
 use super::values::{named_node, number, one_of, strictness, zone};
 use super::words::Words;
 use super::workload::Workload;
+use super::zone_cut::{SideMember, ZoneCut};
 use crate::rate::Rate;
 use crate::script::words::{A_NODE, A_ZONE};
 
@@ -22,55 +23,41 @@ const JOIN_POSITION: &str = "the position of a joining node in the setup line, s
 /// The operations of clients.
 pub(super) const OPERATIONS: [&str; 3] = ["put", "get", "delete"];
 
-/// Endpoints up to `from`, `|`, `to` or the end of the line. `listed` counts those of all groups, since
-/// a command affects every pair of them.
-fn group(words: &mut Words, listed: &mut usize) -> Result<Vec<Endpoint>, ParseError> {
-    let mut group = Vec::new();
-    while group.is_empty() || words.peek().is_some_and(|word| !matches!(word, "from" | "|" | "to"))
-    {
+/// Endpoints and zones up to `from`, `|`, `to` or the end of the line. `listed` counts those of all
+/// sides, since a command affects every pair of them.
+fn side(words: &mut Words, listed: &mut usize) -> Result<Vec<SideMember>, ParseError> {
+    let mut side = Vec::new();
+    while side.is_empty() || words.peek().is_some_and(|word| !matches!(word, "from" | "|" | "to")) {
         words.check_room(*listed)?;
-        group.push(words.endpoint()?);
+        side.push(match words.optional_zone()? {
+            Some(zone) => SideMember::Zone(zone),
+            None => SideMember::Endpoint(words.endpoint()?),
+        });
         *listed += 1;
     }
-    Ok(group)
+    Ok(side)
 }
 
 fn separator(words: &mut Words) -> Result<(), ParseError> {
     words.read_as("from", |word| matches!(word, "from" | "|").then_some(()))
 }
 
-/// The links between groups or zones, or from one group to another.
+/// The links between the sides of a partition, or from one side to another.
 pub(super) fn links(words: &mut Words) -> Result<Cut, ParseError> {
-    if let Some(first) = words.optional_zone()? {
-        return zones(words, first);
-    }
     let listed = &mut 0;
-    let first = group(words, listed)?;
-    if words.peek() == Some("to") {
+    let mut sides = Vec::from([side(words, listed)?]);
+    let is_one_way = words.peek() == Some("to");
+    if is_one_way {
         words.exactly("to")?;
-        return Ok(Cut::OneWay(first, group(words, listed)?));
+        sides.push(side(words, listed)?);
     }
-    let mut groups = Vec::from([first]);
-    loop {
+    while !is_one_way && (sides.len() < 2 || words.tokens.peek().is_some()) {
         separator(words)?;
-        groups.push(group(words, listed)?);
-        if words.tokens.peek().is_none() {
-            return Ok(Cut::Groups(groups));
-        }
+        sides.push(side(words, listed)?);
     }
-}
-
-fn zones(words: &mut Words, first: Zone) -> Result<Cut, ParseError> {
-    let mut zones = Vec::from([first]);
-    while zones.len() < 2 || words.tokens.peek().is_some() {
-        separator(words)?;
-        words.check_room(zones.len())?;
-        match words.optional_zone()? {
-            Some(zone) => zones.push(zone),
-            None => words.exactly("zone")?,
-        }
-    }
-    Ok(Cut::Zones(zones))
+    // The members of a zone are known only when the command runs.
+    let cut = ZoneCut { sides, is_one_way };
+    Ok(cut.resolve(|_| Err(())).unwrap_or(Cut::Zones(cut)))
 }
 
 pub(super) fn heal(words: &mut Words) -> Result<Command, ParseError> {

@@ -1,6 +1,6 @@
 //! Expands `crash all`, `restart all` and `isolate n3`, which depend on the lines above them.
 
-use dynamo_core::{Change, NodeId};
+use dynamo_core::{Change, Endpoint, NodeId, Zone};
 
 use super::Trigger;
 use super::command::Command;
@@ -9,8 +9,9 @@ use super::error::ParseError;
 use super::limits::MAX_LISTED;
 use super::setup::Setup;
 use super::token::Token;
-use super::values::named_node;
+use super::values::{endpoint, named_node};
 use super::words::Words;
+use super::zone_cut::SideMember;
 use crate::machine::MachineFault;
 use crate::time::Moment;
 
@@ -19,14 +20,15 @@ pub(super) struct Roster(Vec<Entry>);
 
 struct Entry {
     node: NodeId,
+    zone: Zone,
     is_up: bool,
     /// When it went up or down. Unknown if that line waits for an event.
     since: Option<Moment>,
 }
 
 impl Entry {
-    fn new(node: NodeId) -> Self {
-        Entry { node, is_up: true, since: Some(Moment::default()) }
+    fn new(node: NodeId, zone: Zone) -> Self {
+        Entry { node, zone, is_up: true, since: Some(Moment::default()) }
     }
 
     /// Whether the line that changed it may run after one with this trigger, or never.
@@ -37,7 +39,13 @@ impl Entry {
 
 impl Roster {
     pub(super) fn of(setup: &Setup) -> Self {
-        Roster((1..=setup.nodes).map(|id| Entry::new(NodeId(id))).collect())
+        Roster(
+            setup
+                .members()
+                .into_iter()
+                .map(|member| Entry::new(member.node, member.zone))
+                .collect(),
+        )
     }
 
     /// Takes a line into account for the lines below it.
@@ -61,6 +69,14 @@ impl Roster {
             }
         }
         let Command::Membership { change, .. } = command else { return };
+        let zone = match change {
+            Change::Join(member) => Some(member.zone.clone()),
+            _ => self
+                .0
+                .iter()
+                .find(|entry| Some(entry.node) == change.dead_node())
+                .map(|entry| entry.zone.clone()),
+        };
         if let Change::Remove(dead) | Change::Replace { dead, .. } = change {
             self.0.retain(|entry| entry.node != *dead);
         }
@@ -68,7 +84,7 @@ impl Roster {
             && self.0.len() < MAX_LISTED
             && self.0.iter().all(|entry| entry.node != node)
         {
-            self.0.push(Entry::new(node));
+            self.0.push(Entry::new(node, zone.unwrap_or_default()));
         }
     }
 
@@ -83,7 +99,7 @@ impl Roster {
         let mut tokens: Vec<Token> = words.tokens.by_ref().collect();
         let mut warning = None;
         match &tokens[..] {
-            [verb, _, ..] if verb.text == "isolate" => self.isolate(&mut tokens, words)?,
+            [verb, _, ..] if verb.text == "isolate" => self.isolate(&mut tokens, words, setup)?,
             [verb, all]
                 if all.text == "all"
                     && named_node("all", &words.names).is_none()
@@ -118,30 +134,67 @@ impl Roster {
         Ok(warning)
     }
 
-    /// Rewrites `isolate n3` as a partition. It rejects what would fail at a word that it adds.
-    fn isolate(&self, tokens: &mut Vec<Token>, words: &Words) -> Result<(), ParseError> {
+    /// Rewrites `isolate n3` or `isolate zone west` as a partition. It rejects what would fail at a
+    /// word that it adds.
+    fn isolate(
+        &self,
+        tokens: &mut Vec<Token>,
+        words: &Words,
+        setup: &Setup,
+    ) -> Result<(), ParseError> {
         tokens[0] = implied("cut".into(), words);
         if tokens.iter().any(|token| token.text == "from") {
             return Ok(());
         }
         let last = &tokens[tokens.len() - 1];
-        let keyword = tokens.iter().find(|token| token.text == "zone" || token.text == "to");
-        if let Some(wrong) = keyword.or((last.text == "|").then_some(last)) {
-            let error = words.error(wrong, "nodes or clients after `isolate`");
-            return Err(match wrong.text == "zone" {
-                true => error.with_example("partition zone east from zone west"),
-                false => error,
-            });
+        let keyword = tokens.iter().find(|token| token.text == "to");
+        if let Some(wrong) = keyword.or(matches!(&*last.text, "|" | "zone").then_some(last)) {
+            return Err(words.error(wrong, "nodes, clients or `zone NAME` after `isolate`"));
         }
-        let named = |token: &Token| named_node(&token.text, &words.names);
-        let isolated: Vec<NodeId> = tokens[1..].iter().filter_map(named).collect();
-        let others = self.0.iter().filter(|entry| !isolated.contains(&entry.node));
-        if others.clone().next().is_none() {
+        let (mut zones, mut endpoints) = (Vec::new(), Vec::new());
+        let mut named = tokens[1..].iter();
+        while let Some(token) = named.next() {
+            if token.text == "zone" {
+                zones.extend(named.next().map(|name| name.written.as_str()));
+            } else {
+                endpoints.extend(endpoint(&token.text, &words.names));
+            }
+        }
+        let others = self.other_side(&zones, &endpoints, setup);
+        if others.is_empty() {
             return Err(words.error(last, "fewer nodes, so that one is left on the other side"));
         }
         tokens.push(implied("from".into(), words));
-        tokens.extend(others.map(|entry| implied(entry.node.to_string(), words)));
+        for member in others {
+            tokens.extend(member.to_string().split(' ').map(|word| implied(word.into(), words)));
+        }
         Ok(())
+    }
+
+    /// What isolated zones and endpoints are cut off from: all other nodes. An isolated zone is also
+    /// cut off from the clients of the other zones, so those are named as a whole where possible.
+    fn other_side(&self, zones: &[&str], endpoints: &[Endpoint], setup: &Setup) -> Vec<SideMember> {
+        let zone_of = |endpoint: &Endpoint| match endpoint {
+            Endpoint::Node(node) => {
+                self.0.iter().find(|entry| entry.node == *node).map(|entry| &entry.zone)
+            }
+            Endpoint::Client(client) => setup.client_zones.get(client),
+        };
+        let mut others = Vec::new();
+        for Entry { node, zone, .. } in &self.0 {
+            if zones.contains(&zone.as_str()) || endpoints.contains(&(*node).into()) {
+                continue;
+            }
+            let is_whole = endpoints.iter().all(|endpoint| zone_of(endpoint) != Some(zone));
+            let member = match !zones.is_empty() && is_whole {
+                true => SideMember::Zone(zone.clone()),
+                false => SideMember::Endpoint((*node).into()),
+            };
+            if !others.contains(&member) {
+                others.push(member);
+            }
+        }
+        others
     }
 }
 

@@ -24,7 +24,7 @@ use super::setting_spec::{Live, SettingSpec, live, set_only, setting};
 use super::setup::{Driven, Setup};
 use super::syntax::{
     ANTI_ENTROPY, CAPACITY, DISK, INTERVAL, Input, LATENCY, LONGEST, Mode, Number, OnOff, OneOf,
-    Optional, Or, POWER_OF_TWO, Parsed, RATE, Span, Syntax, custom, zones,
+    Optional, Or, POWER_OF_TWO, Parsed, RATE, Span, Syntax, ZONE_DELAY, ZONE_DELAYS, custom, zones,
 };
 use super::values::{number, quorum_number};
 use super::{layout, lists};
@@ -118,8 +118,8 @@ pub static SETTINGS: &[SettingSpec] = &[
             raise “Replica timeout” and “Quorum timeout”.", "Not specified in the paper; default: lognormal-4ms-15ms."),
     setting!("zone-latency", zone_latency, Or("same", LATENCY), "constant-9ms",
         |it| Setting::ZoneLatency(it))
-        .about(Network, "Latency between zones", "A distribution such as lognormal-40ms-60ms, or \
-            “same” to use the latency within a zone.", "In the paper (section 4.6): data centres, no figures. Default: same."),
+        .about(Network, "Latency distribution across zones", "Replaces “Latency” for messages that \
+            leave their zone: a distribution such as lognormal-40ms-60ms, or “same”.", "In the paper (section 4.6): data centres, no figures. Default: same."),
     setting!("latencies", latencies, custom(lists::rules, |rules| lists::show_rules(rules)),
         "write: constant-6ms")
         .about(Network, "Latency rules",
@@ -141,9 +141,14 @@ pub static SETTINGS: &[SettingSpec] = &[
     set_only!("capacity", capacity, CAPACITY, "20", |it| Setting::Capacity(it))
         .about(Network, "Link capacity", "Maximum messages in flight per link, or “any” for no \
             limit. Excess messages are dropped.", "Default: any."),
-    setting!("zone-delay", zone_delay, Span(Duration::ZERO, MINUTE, "40ms"), "40ms")
-        .about(Network, "Delay between zones",
-            "Added to the latency of every message between zones.", "Default: 0s."),
+    setting!("zone-delay", zone_delay, ZONE_DELAY, "40ms")
+        .about(Network, "Added delay between zones",
+            "Added to the latency of every message between zones, unless their pair has its own.",
+            "Default: 0s."),
+    setting!("zone-delays", zone_delays, ZONE_DELAYS, "east west: 35ms")
+        .about(Network, "Added delay for each pair of zones",
+            "One-way delays of single pairs, such as east west: 35ms, east south: 70ms.",
+            "Empty by default."),
     setting!("disk-write", disk_write, DISK, "5ms")
         .about(Storage, "Disk write time", "A duration, or a distribution such as uniform-1ms-9ms.",
             "Default: 1ms."),
@@ -303,6 +308,11 @@ pub(super) static CONSTRAINTS: &[Constraint] = &[
         client_zones
             .values()
             .find(is_unknown)
+            .map(|zone| format!("zones that have nodes: zones= does not name {zone}"))
+    }),
+    ("zone-delays", |Setup { zones, zone_delays, .. }| {
+        zone_delays
+            .unknown_zone(&|name| zones.values().any(|zone| zone.as_str() == name))
             .map(|zone| format!("zones that have nodes: zones= does not name {zone}"))
     }),
     ("mode", |setup| (setup.strictness == Strictness::Local).then(|| local_quorum_error(setup))?),

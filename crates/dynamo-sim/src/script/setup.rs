@@ -16,6 +16,7 @@ use strum::VariantArray;
 use super::lists::LatencyRule;
 use super::setting_spec::SettingSpec;
 use super::setting_table::CONSTRAINTS;
+use super::zone_delays::ZoneDelays;
 use crate::latency::{Latency, Model};
 use crate::randomness::Seed;
 use crate::rate::Rate;
@@ -69,7 +70,7 @@ pub struct Setup {
     pub latency: Latency,
     /// How long messages travel between nodes of different zones, if that differs from `latency`.
     pub zone_latency: Option<Latency>,
-    /// What a message between nodes of different zones takes in addition.
+    /// What a message between zones takes in addition, unless `zone_delays` lists their pair.
     pub zone_delay: Duration,
     /// Exceptions for some links and kinds of messages: the first rule that fits applies.
     pub latencies: Vec<LatencyRule>,
@@ -95,6 +96,9 @@ pub struct Setup {
     /// The zone of each client that has one.
     #[serde(default)]
     pub client_zones: Map<ClientId, Zone>,
+    /// The pairs of zones that have a delay of their own.
+    #[serde(default)]
+    pub zone_delays: ZoneDelays,
     /// Whether the script's text adds the zone `home` with a `join` that lacks `zone=`. Such a script
     /// is printed as it was stored, because lesson files depend on that. The run is the same.
     #[doc(hidden)]
@@ -131,6 +135,7 @@ impl Default for Setup {
             config: Config::default(),
             layout: Layout::default(),
             client_zones: Map::new(),
+            zone_delays: ZoneDelays::default(),
             omits_home_zone: false,
         }
     }
@@ -237,32 +242,38 @@ impl Setup {
         if let Some(rule) = self.latencies.iter().find(|rule| rule.fits(name)) {
             return rule.latency;
         }
-        self.zone_latency.filter(|_| self.crosses_zones(name)).unwrap_or(usual)
+        self.zone_latency.filter(|_| self.crossed_zones(name).is_some()).unwrap_or(usual)
     }
 
     /// What this message takes in addition to its latency, because it leaves its zone.
     pub(crate) fn delay_of(&self, name: &MessageName) -> Duration {
-        let is_far = self.zone_delay > Duration::ZERO && self.crosses_zones(name);
-        if is_far { self.zone_delay } else { Duration::ZERO }
+        let Some([from, to]) = self.crossed_zones(name) else { return Duration::ZERO };
+        self.zone_delays.between(from.as_str(), to.as_str(), self.zone_delay)
     }
 
-    /// A client without a zone is near every node.
-    fn crosses_zones(&self, name: &MessageName) -> bool {
-        match (name.from, name.to) {
-            (Endpoint::Node(from), Endpoint::Node(to)) => self.zone(from) != self.zone(to),
-            (Endpoint::Client(client), Endpoint::Node(node))
-            | (Endpoint::Node(node), Endpoint::Client(client)) => {
-                self.client_zones.get(&client).is_some_and(|zone| Some(zone) != self.zone(node))
-            }
-            (Endpoint::Client(_), Endpoint::Client(_)) => false,
-        }
+    /// The zones of a message's sender and receiver, if they differ. A client without a zone is near
+    /// every node.
+    fn crossed_zones(&self, name: &MessageName) -> Option<[&Zone; 2]> {
+        let zone_of = |endpoint| match endpoint {
+            Endpoint::Node(node) => self.zone(node),
+            Endpoint::Client(client) => self.client_zones.get(&client),
+        };
+        let (from, to) = (zone_of(name.from)?, zone_of(name.to)?);
+        (from != to).then_some([from, to])
+    }
+
+    /// The longest delay between two zones. `zone_delay` always counts, because a node may join in a
+    /// new zone.
+    #[doc(hidden)]
+    pub fn longest_delay(&self) -> Duration {
+        self.zone_delays.pairs().iter().map(|pair| pair.delay).fold(self.zone_delay, Duration::max)
     }
 
     /// The longest latency of any message, where `usual` is that of messages without a rule.
     pub fn slowest(&self, usual: Latency) -> Duration {
         let others = self.latencies.iter().map(|rule| rule.latency).chain(self.zone_latency);
         let most = others.fold(usual.slowest(), |most, latency| most.max(latency.slowest()));
-        Duration::micros(most.as_micros() + self.zone_delay.as_micros())
+        Duration::micros(most.as_micros() + self.longest_delay().as_micros())
     }
 
     /// This setup with the given number of nodes, without what concerns the other nodes.
@@ -271,6 +282,7 @@ impl Setup {
         self.weights.retain(|node, _| node.0 <= nodes);
         self.zones.retain(|node, _| node.0 <= nodes);
         self.client_zones.retain(|_, zone| self.zones.values().any(|it| it == zone));
+        self.zone_delays.keep_zones(&|name| self.zones.values().any(|zone| zone.as_str() == name));
         self.latencies.retain(|rule| rule.nodes().iter().all(|node| node.0 <= nodes));
         self
     }

@@ -7,6 +7,7 @@ use dynamo_core::{Config, Duration, Strictness, Zone};
 
 use super::lists::{self, Listed};
 use super::values::{MODES, count, interval, number, one_of, strictness};
+use super::zone_delays::ZoneDelays;
 use crate::latency::{FORMS, Latency};
 use crate::rate::Rate;
 use crate::time::duration;
@@ -227,6 +228,22 @@ pub(super) const fn custom<T>(
 pub(super) const fn zones<T: Listed>() -> Custom<Map<T, Zone>> {
     Custom { read: lists::zones, show: lists::show_zones, keeps_case: true }
 }
+
+/// The delay between two zones.
+pub(super) const ZONE_DELAY: Span = Span(Duration::ZERO, Duration::seconds(60), "40ms");
+
+/// Pairs of zones with their delays: `east west: 35ms`.
+pub(super) const ZONE_DELAYS: Custom<ZoneDelays> = Custom {
+    read: |text, names| {
+        let read_delay = |delay: &str| {
+            let delay = ZONE_DELAY.read(&delay.to_ascii_lowercase(), names);
+            delay.map_err(|expected| format!("pairs of zones, each with {expected}"))
+        };
+        ZoneDelays::parse(text, &read_delay)
+    },
+    show: ZoneDelays::to_string,
+    keeps_case: true,
+};
 
 /// A disk latency: a constant or a distribution.
 pub(super) const DISK: Custom<Latency> = custom(

@@ -84,7 +84,7 @@ pub(super) fn request(text: &str) -> Option<RequestId> {
 }
 
 /// Reads the name of a zone: a letter, then letters, digits, `_` and `-`.
-pub(super) fn zone(text: &str) -> Option<Zone> {
+pub fn zone(text: &str) -> Option<Zone> {
     let is_plain = |c: char| c.is_ascii_alphanumeric() || c == '_' || c == '-';
     let is_name = text.starts_with(|c: char| c.is_ascii_alphabetic()) && text.chars().all(is_plain);
     is_name.then(|| Zone::new(text).ok()).flatten()

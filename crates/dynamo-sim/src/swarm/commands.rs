@@ -8,6 +8,7 @@ use dynamo_core::{
 use strum::VariantArray;
 
 use super::draw::Draw;
+use crate::script::ZoneCut;
 use crate::script::{
     Command, ContextChoice, Cut, Line, MessageFault, MessageRef, OperationCommand, OperationKind,
     Script, Setting, Setup, Trigger,
@@ -158,7 +159,7 @@ pub(super) fn for_whole_zone(draw: &mut Draw, setup: &Setup, command: Command) -
         Command::Restart(node) => zone(*node).map(Command::RestartZone),
         Command::Cut(_) => {
             let zones: Set<Zone> = setup.zones.values().cloned().collect();
-            (zones.len() > 1).then(|| Command::Cut(Cut::Zones(zones.into())))
+            (zones.len() > 1).then(|| Command::Cut(Cut::Zones(ZoneCut::between(zones.into()))))
         }
         _ => None,
     };

@@ -1,8 +1,9 @@
 //! Draws timeouts, intervals, and latencies that are close to the timeouts.
 
-use dynamo_core::Duration;
+use dynamo_core::collections::Set;
 use dynamo_core::config::Detector;
 use dynamo_core::node_setting::{Interval, NodeSetting};
+use dynamo_core::{Duration, Zone};
 use strum::VariantArray;
 
 use super::draw::Draw;
@@ -24,6 +25,20 @@ pub(super) fn choose_timeouts(draw: &mut Draw, setup: &mut Setup) {
     }
     if !setup.zones.is_empty() && draw.percent(30) {
         setup.zone_delay = Duration::millis(draw.pick(&[2, 10, 40]));
+        choose_distances(draw, setup);
+    }
+}
+
+/// Most pairs of zones get a delay of their own, which may exceed that of the others.
+fn choose_distances(draw: &mut Draw, setup: &mut Setup) {
+    let zones: Set<&Zone> = setup.zones.values().collect();
+    for (index, one) in zones.iter().enumerate() {
+        for other in zones.iter().skip(index + 1) {
+            if draw.percent(60) {
+                let delay = Duration::millis(draw.pick(&[0, 5, 20, 70]));
+                setup.zone_delays.set(one.as_str(), other.as_str(), delay);
+            }
+        }
     }
 }
 

@@ -152,11 +152,7 @@ impl<A: Actor> World<A> {
     /// Fills in what a command leaves open: the nodes of zones, and which node is told of a change.
     fn completed(&self, command: &Command) -> Result<Command, Refused> {
         let groups = |links: &Cut| match links {
-            Cut::Zones(zones) => zones
-                .iter()
-                .map(|zone| self.endpoints_of(zone))
-                .collect::<Result<_, _>>()
-                .map(Cut::Groups),
+            Cut::Zones(cut) => cut.resolve(|zone| self.endpoints_of(zone)),
             links => Ok(links.clone()),
         };
         Ok(match command {

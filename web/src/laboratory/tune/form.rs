@@ -42,7 +42,7 @@ pub(super) fn fields(state: &State, store: &Store) -> Html {
             <details open={state.is_unfolded}>
                 <summary>{ "Your cluster" }<span>{ format!(": {}", english::counted(state.texts[TuneInput::Nodes as usize].parse::<u16>().unwrap_or(0), "node")) }</span></summary>
                 <div class="tune-fields">
-                    { fields(&[TuneInput::System, TuneInput::Reads, TuneInput::Nodes, TuneInput::DataCentres, TuneInput::Delay]) }
+                    { fields(&[TuneInput::System, TuneInput::Reads, TuneInput::Nodes, TuneInput::DataCentres, TuneInput::Delay, TuneInput::Names, TuneInput::Delays]) }
                     { kind.around(html! {
                         <Choice id="tune-latencies" of={LATENCIES.to_vec()} now={LATENCIES[usize::from(state.is_measured)].0} {on_choose} />
                     }) }
@@ -85,12 +85,24 @@ fn field(input: TuneInput, state: &State, store: &Store) -> Html {
         _ => input.label(),
     };
     // The error is below all fields, which are too narrow for it.
-    let class = if is_wrong { "is-wrong" } else { "" };
+    let is_list = matches!(input, TuneInput::Names | TuneInput::Delays);
+    let class = match (is_list, is_wrong) {
+        (true, true) => "is-wide is-wrong",
+        (true, false) => "is-wide",
+        (false, true) => "is-wrong",
+        (false, false) => "",
+    };
+    let placeholder = match input {
+        TuneInput::Names => Some("dc1, dc2, …"),
+        TuneInput::Delays => Some("such as dc1/dc2: 30, dc2/dc3: 65"),
+        TuneInput::WriteMedian | TuneInput::WriteP99 => Some("optional"),
+        _ => None,
+    };
     Field { id: &id, label, class, ..Field::default() }.around(match of.is_empty() {
         false => html! { <Choice id={id.clone()} {of} {now} on_choose={move |text| store.change(|it| it.choose(input, text))} /> },
         true => html! {
-            <input id={id.clone()} class="input" inputmode={(input != TuneInput::MeasuredAt).then_some("decimal")} autocomplete="off" autocapitalize="none" autocorrect="off" value={now}
-                placeholder={matches!(input, TuneInput::WriteMedian | TuneInput::WriteP99).then_some("optional")}
+            <input id={id.clone()} class="input" inputmode={(input != TuneInput::MeasuredAt && !is_list).then_some("decimal")} autocomplete="off" autocapitalize="none" autocorrect="off" value={now}
+                {placeholder}
                 aria-invalid={is_wrong.then_some("true")} aria-describedby={is_wrong.then_some("tune-error")}
                 oninput={on_edit(input, store)} />
         },

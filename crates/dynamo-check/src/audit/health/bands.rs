@@ -2,11 +2,12 @@
 
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::{Change, NodeId, Shared, Strategy};
+use dynamo_sim::data_centres::{DataCentres, Isolation};
 use dynamo_sim::links::Links;
 use dynamo_sim::machine::{MachineFault, MachineState};
 use dynamo_sim::script::Setting;
 use dynamo_sim::trace::Record;
-use dynamo_sim::{Command, Setup, Time, TraceEvent};
+use dynamo_sim::{Command, Setup, Time, TraceEvent, english};
 
 use crate::memberships::Memberships;
 
@@ -43,8 +44,25 @@ pub struct Band {
 pub struct FaultName {
     /// Such as "crash" or "partition".
     pub noun: &'static str,
-    /// The name of its node, if it has one.
+    /// The name of its node, or of the data centres that a partition cuts off.
     pub node: Option<String>,
+    /// The data centre of that node.
+    pub centre: Option<CentreName>,
+}
+
+/// A data centre as a band remembers it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct CentreName {
+    /// Its name.
+    pub name: String,
+    /// The number of its members.
+    pub nodes: usize,
+}
+
+impl FaultName {
+    fn without_node(noun: &'static str) -> FaultName {
+        FaultName { noun, node: None, centre: None }
+    }
 }
 
 #[derive(Clone, Debug)]
@@ -52,14 +70,25 @@ pub(super) struct Bands {
     setup: Shared<Setup>,
     all: Vec<Band>,
     links: Links,
+    centres: DataCentres,
+    /// The index of the band of the partition that lasts.
+    partition: Option<usize>,
     down: Set<NodeId>,
     machines: Map<NodeId, MachineState>,
 }
 
 impl Bands {
     pub(crate) fn new(setup: &Setup) -> Self {
-        let (setup, links) = (Shared::new(setup.clone()), Links::default());
-        Bands { setup, all: Vec::new(), links, down: Set::new(), machines: Map::new() }
+        let (setup, links) = (Shared::new(setup.clone()), Links::of(setup));
+        Bands {
+            setup,
+            all: Vec::new(),
+            links,
+            centres: DataCentres::default(),
+            partition: None,
+            down: Set::new(),
+            machines: Map::new(),
+        }
     }
 
     pub(crate) fn all(&self) -> &[Band] {
@@ -68,6 +97,13 @@ impl Bands {
 
     pub(crate) fn see(&mut self, record: &Record, memberships: &Memberships, has_new_ring: bool) {
         let now = record.moment.time;
+        if let TraceEvent::CommandApplied { command, .. } = &record.event
+            && command.fault_change().is_some()
+        {
+            let has_zone_latency = self.setup.zone_latency.is_some();
+            self.centres =
+                DataCentres::new(&memberships.newest().ring, &self.links, has_zone_latency);
+        }
         match &record.event {
             TraceEvent::NodeCrashed { node } => {
                 self.down.insert(*node);
@@ -102,9 +138,10 @@ impl Bands {
             | Command::Heal
             | Command::HealLinks(_) => {
                 self.links.apply(command);
-                let (is_cut, has_more) = (!self.links.cuts.is_empty(), !self.links.are_only_cut());
-                self.set_network("partition", is_cut, now);
-                return self.set_network("link fault", has_more, now);
+                self.follow_partition(now);
+                let fault = FaultName::without_node("link fault");
+                let has_more = !self.links.are_only_cut();
+                return self.set(BandKind::Network, fault.noun.into(), fault, has_more, now);
             }
             Command::Machine(node, fault @ (Pause | Resume | Slow(_) | Fill | Free)) => {
                 return self.change_machine(*node, now, &|it| it.apply(now, *fault));
@@ -115,7 +152,7 @@ impl Bands {
         let until = (kind == BandKind::Instant).then_some(now);
         let fault = match command {
             Command::Wipe(node) => Some(self.fault_of(*node, "wipe")),
-            _ => command.started_fault().map(|_| FaultName { noun: "fault", node: None }),
+            _ => command.started_fault().map(|_| FaultName::without_node("fault")),
         };
         self.all.push(Band { kind, label: self.label(command), from: now, until, fault });
     }
@@ -162,7 +199,10 @@ impl Bands {
     }
 
     fn fault_of(&self, node: NodeId, noun: &'static str) -> FaultName {
-        FaultName { noun, node: Some(self.setup.name(node).to_string()) }
+        let centre = self.centres.of_endpoint(node.into());
+        let centre = centre
+            .map(|centre| CentreName { name: centre.zone.to_string(), nodes: centre.nodes.len() });
+        FaultName { noun, node: Some(self.setup.name(node)), centre }
     }
 
     fn set_down(&mut self, node: NodeId, is_down: bool, now: Time) {
@@ -177,8 +217,40 @@ impl Bands {
         self.set(BandKind::Node, label, self.fault_of(node, noun), is_on, now);
     }
 
-    fn set_network(&mut self, noun: &'static str, is_on: bool, now: Time) {
-        self.set(BandKind::Network, noun.into(), FaultName { noun, node: None }, is_on, now);
+    /// Begins, renames or ends the band of a partition. It names data centres only if the partition
+    /// has cut off the same ones from its start.
+    fn follow_partition(&mut self, now: Time) {
+        if self.links.cuts.is_empty() {
+            if let Some(index) = self.partition.take() {
+                self.all[index].until = Some(now);
+            }
+            return;
+        }
+        let plain = Band {
+            kind: BandKind::Network,
+            label: "partition".into(),
+            from: now,
+            until: None,
+            fault: Some(FaultName::without_node("partition")),
+        };
+        let named = match self.centres.isolation(&self.links.cuts) {
+            Some(Isolation { isolated, from }) => {
+                let isolated = english::listed(&isolated);
+                let node = Some(format!("{isolated}{from}"));
+                let fault = Some(FaultName { noun: "isolation", node, centre: None });
+                Band { label: format!("{isolated} cut off{from}"), fault, ..plain.clone() }
+            }
+            None => plain.clone(),
+        };
+        match self.partition.map(|index| &mut self.all[index]) {
+            Some(band) if band.from == now => *band = named,
+            Some(band) if band.label != named.label => *band = Band { from: band.from, ..plain },
+            Some(_) => {}
+            None => {
+                self.partition = Some(self.all.len());
+                self.all.push(named);
+            }
+        }
     }
 
     /// Begins or ends the band with this label.

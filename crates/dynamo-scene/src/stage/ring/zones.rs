@@ -3,6 +3,7 @@
 use std::f64::consts::TAU;
 
 use dynamo_analysis::network;
+use dynamo_core::collections::Set;
 use dynamo_core::{Duration, Zone};
 use dynamo_explain::phrases::length;
 use dynamo_sim::latency::Model;
@@ -64,7 +65,7 @@ pub(in crate::stage) fn paint(scene: &Scene<'_>, items: &mut Vec<Item>) {
     }
 }
 
-/// The typical one-way latency between two zones.
+/// The typical one-way latency between two zones, or its range if their delays differ.
 pub(in crate::stage) fn latency(scene: &Scene<'_>) -> Option<String> {
     let settings = &scene.view.settings;
     let typical = match settings.zone_latency.unwrap_or(settings.latency).body {
@@ -74,6 +75,18 @@ pub(in crate::stage) fn latency(scene: &Scene<'_>) -> Option<String> {
         | Model::Exponential(it)
         | Model::Pareto { least: it, .. } => it.as_micros(),
     };
-    let time = Duration::micros(typical + scene.view.links.zone_delay().as_micros());
-    network::has_zones(scene.view).then(|| format!("{} between zones", length(time)))
+    let members = scene.view.ring.members();
+    let zones: Set<&Zone> = members.iter().map(|member| &member.zone).collect();
+    let mut times = Vec::new();
+    for one in zones.iter() {
+        for other in zones.iter().filter(|other| *other != one) {
+            let delay = scene.view.links.delay_between(one, other);
+            times.push(Duration::micros(typical + delay.as_micros()));
+        }
+    }
+    let (shortest, longest) = (length(*times.iter().min()?), length(*times.iter().max()?));
+    Some(match shortest == longest {
+        true => format!("{shortest} between zones"),
+        false => format!("{shortest} to {longest} between zones"),
+    })
 }

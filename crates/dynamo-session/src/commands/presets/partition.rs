@@ -1,6 +1,7 @@
 //! The network partition of free play, and the commands that keep its picture true: every node and
 //! every client is on one side and reaches only that side.
 
+use dynamo_analysis::condition::has_departed;
 use dynamo_analysis::network;
 use dynamo_core::{Change, ClientId, Endpoint, Key, Member, NodeId, Strictness};
 use dynamo_scene::layout::Layout;
@@ -24,16 +25,17 @@ pub(crate) fn cut(view: &View, key: &Key) -> Result<Command, String> {
     let zones = || view.ring.members().iter().map(|member| member.zone.as_str());
     let near = zone_of(FIRST).or_else(|| zones().find(|it| Some(*it) != zone_of(SECOND)));
     let far = zone_of(SECOND).into_iter().chain(zones().rev()).find(|it| Some(*it) != near);
+    let present: Vec<NodeId> =
+        view.nodes.keys().copied().filter(|node| !has_departed(view, *node)).collect();
     let apart: Vec<NodeId> = match far.filter(|far| zones().any(|it| it != *far)) {
-        Some(_) => view
-            .nodes
-            .keys()
+        Some(_) => present
+            .iter()
             .copied()
             .filter(|it| network::zone(view, *it).map(|it| it.as_str()) == far)
             .collect(),
         None => minority(view, key),
     };
-    if apart.len() == view.nodes.len() {
+    if present.iter().all(|node| apart.contains(node)) {
         return Err(NEEDS_TWO_NODES.into());
     }
     let others = network::clients(view).into_iter().filter(|it| ![FIRST, SECOND].contains(it));
@@ -43,7 +45,7 @@ pub(crate) fn cut(view: &View, key: &Key) -> Result<Command, String> {
         _ => client == SECOND,
     };
     let side = |is_apart: bool| -> Vec<Endpoint> {
-        let nodes = view.nodes.keys().filter(|it| apart.contains(it) == is_apart);
+        let nodes = present.iter().filter(|it| apart.contains(it) == is_apart);
         let clients = clients.iter().filter(|it| is_far(**it) == is_apart);
         nodes.map(|it| Endpoint::Node(*it)).chain(clients.map(|it| Endpoint::Client(*it))).collect()
     };
@@ -94,7 +96,7 @@ pub(crate) fn warning(view: &View, key: &Key) -> Option<String> {
     let is_global = view.settings.strictness != Strictness::Local;
     Some(if is_global && network::has_zones(view) && up == members.len() {
         format!(
-            "{who} write: W = {w} needs replicas in another zone. Lower W, or use a local quorum."
+            "{who} write: W = {w} needs replicas in another data centre. Lower W, or use a local quorum."
         )
     } else if !walk.is_sloppy() && walk.primaries().len() < members.len() {
         format!("{who} write: without a sloppy quorum, each side needs W = {w} primary replicas.")

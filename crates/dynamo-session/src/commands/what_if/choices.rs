@@ -7,6 +7,7 @@ use dynamo_sim::trace::loads::has_workload;
 use dynamo_sim::{Command, Moment, Script, View};
 
 use super::{WhatIf, option_of};
+use crate::commands::quorum::QuorumState;
 use crate::trace::shared::SharedRun;
 
 /// A row has all numbers up to this. Above it, it has only those next to the request's own, a majority, and all.
@@ -41,6 +42,7 @@ pub(crate) enum Alternative {
     W(u8),
     N(u8),
     Sloppy(bool),
+    Local,
     LastWriteWins(bool),
     ReadRepair(bool),
     Handoff(bool),
@@ -81,7 +83,7 @@ impl Conditions {
     }
 
     fn rows(&self) -> Vec<SettingChoices> {
-        use Alternative::{Handoff, LastWriteWins, N, R, ReadRepair, Sloppy, W};
+        use Alternative::{Handoff, LastWriteWins, Local, N, R, ReadRepair, Sloppy, W};
         let (n, r, w) = self.quorum;
         let config = &self.view.settings.config;
         let members = u8::try_from(self.view.ring.members().len()).unwrap_or(u8::MAX);
@@ -93,7 +95,7 @@ impl Conditions {
             self.row("R", r.to_string(), numbers(r, n, R)),
             self.row("W", w.to_string(), numbers(w, n, W)),
             self.row("N", n.to_string(), numbers(n, members, N)),
-            self.row("Quorum", mode, vec![Sloppy(true), Sloppy(false)]),
+            self.row("Quorum", mode, vec![Sloppy(true), Sloppy(false), Local]),
             switch("Last write wins", config.versions == Versioning::Newest, LastWriteWins),
             switch("Read repair", config.read_repair, ReadRepair),
             switch("Hinted handoff", config.hinted_handoff, Handoff),
@@ -120,7 +122,7 @@ impl Conditions {
         if self.has(alternative) {
             return None;
         }
-        let mut what_if = self.what_if(alternative);
+        let mut what_if = self.what_if(alternative)?;
         what_if.request = Some(self.request);
         // The two runs of traffic are named by their settings, which one request does not change.
         let is_comparable = !what_if.is_option || !has_workload(&self.script);
@@ -130,6 +132,11 @@ impl Conditions {
             // That quorum is sloppy already.
             (Alternative::Sloppy(true), Strictness::Primaries(_)) => {
                 "the sloppy quorum had required no primaries".into()
+            }
+            (Alternative::Sloppy(_) | Alternative::Local, _)
+                if let [_, (_, r), (_, w), ..] = &what_if.fields[..] =>
+            {
+                format!("{subject} had been {value}, with R = {r} and W = {w}")
             }
             _ => format!("{subject} had been {value}"),
         };
@@ -145,6 +152,7 @@ impl Conditions {
             Alternative::N(other) => other == n,
             Alternative::Sloppy(true) => self.strictness == Strictness::Sloppy,
             Alternative::Sloppy(false) => self.strictness == Strictness::Strict,
+            Alternative::Local => self.strictness == Strictness::Local,
             Alternative::LastWriteWins(is_on) => is_on == (config.versions == Versioning::Newest),
             Alternative::ReadRepair(is_on) => is_on == config.read_repair,
             Alternative::Handoff(is_on) => is_on == config.hinted_handoff,
@@ -152,25 +160,32 @@ impl Conditions {
         }
     }
 
-    fn what_if(&self, alternative: Alternative) -> WhatIf {
+    fn what_if(&self, alternative: Alternative) -> Option<WhatIf> {
         let (_, value) = words(alternative);
         let name = match alternative {
             Alternative::R(_) => "r",
             Alternative::W(_) => "w",
             Alternative::N(_) => "n",
-            Alternative::Sloppy(_) => "mode",
-            Alternative::LastWriteWins(is_on) => return WhatIf::last_write_wins(is_on),
+            Alternative::Sloppy(_) | Alternative::Local => "mode",
+            Alternative::LastWriteWins(is_on) => return Some(WhatIf::last_write_wins(is_on)),
             Alternative::ReadRepair(_) => "read-repair",
             Alternative::Handoff(_) => "hinted-handoff",
             Alternative::NoGrace => "gc-grace",
         };
         let what_if = WhatIf::setting(name, &value);
+        if option_of(&self.script, self.request, name).is_some() {
+            let what_if = WhatIf { is_option: true, ..what_if };
+            return (alternative != Alternative::Local).then_some(what_if);
+        }
+        let in_mode = |mode| WhatIf::mode(&self.script, &QuorumState::of(&self.view), mode);
         match alternative {
-            _ if option_of(&self.script, self.request, name).is_some() => {
-                WhatIf { is_option: true, ..what_if }
+            Alternative::R(needed) | Alternative::W(needed) => {
+                Some(self.with_room_for(needed, what_if))
             }
-            Alternative::R(needed) | Alternative::W(needed) => self.with_room_for(needed, what_if),
-            _ => what_if,
+            Alternative::Sloppy(true) => in_mode(Strictness::Sloppy),
+            Alternative::Sloppy(false) => in_mode(Strictness::Strict),
+            Alternative::Local => in_mode(Strictness::Local),
+            _ => Some(what_if),
         }
     }
 
@@ -202,6 +217,7 @@ fn words(alternative: Alternative) -> (&'static str, String) {
         Alternative::N(n) => ("N", n.to_string()),
         Alternative::Sloppy(true) => ("the quorum", "sloppy".into()),
         Alternative::Sloppy(false) => ("the quorum", "strict".into()),
+        Alternative::Local => ("the quorum", "local".into()),
         Alternative::LastWriteWins(is_on) => ("last write wins", on_or_off(is_on).into()),
         Alternative::ReadRepair(is_on) => ("read repair", on_or_off(is_on).into()),
         Alternative::Handoff(is_on) => ("hinted handoff", on_or_off(is_on).into()),

@@ -1,69 +1,71 @@
 //! The settings that "Same run with…" offers. Listing them simulates nothing.
 
-use dynamo_core::Versioning;
+use dynamo_core::{Strictness, Versioning};
 use dynamo_lab::quorums::majority;
-use dynamo_sim::{Script, Setup};
+use dynamo_sim::Script;
+use dynamo_sim::script::Setting;
 
 use super::{WhatIf, own_values};
+use crate::commands::quorum::{QuorumState, sizes_of_zones};
 
-const LOCAL: &str = "local-quorum";
+const MODES: [Strictness; 3] = [Strictness::Sloppy, Strictness::Strict, Strictness::Local];
 
 impl WhatIf {
     /// The usual alternatives to a script's settings, if they are possible and differ from it.
     pub fn offered_for(script: &Script) -> Vec<WhatIf> {
+        let state = latest_quorum(script);
         let mut all = Vec::new();
-        all.extend(["sloppy", "strict", LOCAL].map(|mode| WhatIf::setting("mode", mode)));
+        all.extend(MODES.into_iter().filter_map(|mode| in_mode(script, &state, mode)));
         all.extend(["off", "on"].map(|state| WhatIf::setting("hinted-handoff", state)));
         all.push(WhatIf::last_write_wins(script.setup.config.versions != Versioning::Newest));
-        all.extend(quorums(script));
+        all.extend(quorums(script, &state));
         all.retain(|what_if| what_if.differs_from(script) && what_if.apply(script).is_ok());
         all
     }
 }
 
-/// R and W as one, a majority or all of the replicas that count. With several zones, the list begins
-/// with the majority of the other kind: across all zones, or within one.
-fn quorums(script: &Script) -> Vec<WhatIf> {
-    let first_n = script.setup.quorum.n();
-    let n = own_values(script, "n")[0].parse().unwrap_or(first_n);
+/// The quorum that a script's latest requests have.
+fn latest_quorum(script: &Script) -> QuorumState {
+    let latest = |name| own_values(script, name).pop().unwrap_or_default();
+    let number = |name| latest(name).parse().unwrap_or(1);
+    let name = latest("mode");
+    let mode = MODES.into_iter().find(|mode| Setting::Mode(*mode).describe().1 == name);
+    QuorumState {
+        zone_sizes: sizes_of_zones(&script.setup.members()),
+        // A mode with primaries counts the same replicas as a sloppy one.
+        mode: mode.unwrap_or(Strictness::Sloppy),
+        quorum: (number("n"), number("r"), number("w")),
+    }
+}
+
+/// The run in a mode from its start. If it has changed to that mode, it brings the R and W along.
+fn in_mode(script: &Script, state: &QuorumState, mode: Strictness) -> Option<WhatIf> {
+    let mut what_if = WhatIf::mode(script, state, mode)?;
+    let (_, r, w) = state.quorum;
+    let has_changed = |name| own_values(script, name).len() > 1;
+    if what_if.fields.len() == 1 && has_changed("mode") && (has_changed("r") || has_changed("w")) {
+        what_if.fields.extend([("r", r.to_string()), ("w", w.to_string())]);
+    }
+    Some(what_if)
+}
+
+/// R and W as one, a majority or all of the replicas that count.
+fn quorums(script: &Script, state: &QuorumState) -> Vec<WhatIf> {
+    let n = state.quorum.0;
     let quorum = |r: u8, w: u8| {
         let mut fields = vec![("r", r.to_string()), ("w", w.to_string())];
-        // A command has changed N before the traffic began, and R and W rely on that.
-        if n != first_n {
+        // A command has changed N, and R and W rely on that.
+        if n != script.setup.quorum.n() {
             fields.insert(0, ("n", n.to_string()));
         }
         WhatIf::new(fields)
     };
-    let zones = count_zones(&script.setup);
-    let per_zone = (n / zones).max(1);
-    let is_local = own_values(script, "mode").iter().any(|mode| mode == LOCAL);
-
-    let mut all = Vec::new();
-    if zones > 1 {
-        let (mode, replicas) = if is_local { ("strict", n) } else { (LOCAL, per_zone) };
-        let mut other_kind = quorum(majority(replicas), majority(replicas));
-        // With the run's own R and W, it is the plain change of the mode.
-        if other_kind.differs_from(script) {
-            other_kind.fields.push(("mode", mode.into()));
-            all.push(other_kind);
-        }
-    }
-    let counted = if is_local { per_zone } else { n };
+    let counted = state.counted(state.mode).max(1);
     let mut sizes = vec![1, majority(counted), counted];
     sizes.dedup();
+    let mut all = Vec::new();
     for r in &sizes {
         all.extend(sizes.iter().map(|w| quorum(*r, *w)));
     }
     all
-}
-
-/// A cluster that names no zone has one.
-fn count_zones(setup: &Setup) -> u8 {
-    let mut zones = Vec::new();
-    for zone in setup.zones.values() {
-        if !zones.contains(&zone) {
-            zones.push(zone);
-        }
-    }
-    zones.len().max(1) as u8
 }

@@ -5,6 +5,7 @@ use dynamo_core::quorum::Quorum;
 use dynamo_core::{Change, Duration, Member, NodeId, Strategy, Strictness, Zone};
 
 use super::{CLIENT, Operator};
+use crate::script::ZoneCut;
 use crate::script::{Command, Cut, Driven, OperationCommand, OperationKind, Setting};
 use crate::swarm::draw::Draw;
 
@@ -75,7 +76,7 @@ impl Operator<'_> {
         let down = NodeId(self.draw.between(1, local as u64) as u16);
         // A load balancer avoids the smaller side of a partition, so the writes name their node.
         let via = NodeId(down.0 % local as u16 + 1);
-        self.give(Command::Cut(Cut::Zones(zones.into())));
+        self.give(Command::Cut(Cut::Zones(ZoneCut::between(zones.into()))));
         self.give(Command::Crash(down));
         for key in self.keys {
             self.put(CLIENT, key, Some(format!("z{}", self.script.lines.len())), Some(via));
