@@ -27,7 +27,7 @@ use crate::course::results::Results;
 use crate::course::study::Study;
 use crate::document::{Document, Handle};
 use crate::session::{Session, Stored};
-use crate::storage::import;
+use crate::storage::import::homework as old_homework;
 use crate::storage::library::{Scope, Storage};
 use attempt::ATTEMPT;
 pub use attempt::{HomeworkAttempt, Note};
@@ -283,7 +283,7 @@ impl Homework {
     pub fn own_results(&self, lesson: &str) -> Option<String> {
         let own = self.store.load(&attempt::own_key(lesson)).map(|attempt| attempt.results);
         own.filter(|json| !json.is_empty())
-            .or_else(|| import::homework::results_of(&self.store, lesson))
+            .or_else(|| old_homework::results_of(&self.store, lesson))
     }
 
     /// The practice sets that were left half done, the one that was changed last first.
@@ -291,7 +291,7 @@ impl Homework {
         let mut attempts = self.store.on_device(&format!("{ATTEMPT}practice="));
         attempts.retain(|attempt| attempt.number.is_some());
         let current = attempts.into_iter().map(|attempt| (attempt.lesson, attempt.results));
-        let all = current.chain(import::homework::results(&self.store));
+        let all = current.chain(old_homework::results(&self.store));
         // The same problems may have several attempts, of which the latest counts.
         let latest = all.unique_by(|(lesson, _)| lesson.clone());
         latest.filter_map(|(lesson, results)| UnfinishedSet::read(&lesson, &results)).collect()
@@ -305,7 +305,7 @@ impl Homework {
         self.store.remove_all(Scope::Browser, ATTEMPT);
         self.store.remove_all(Scope::Tab, ATTEMPT);
         self.store.remove(Scope::Tab, LAST_NAME);
-        import::homework::erase(&mut self.store);
+        old_homework::erase(&mut self.store);
         self.state = State::NoLesson;
     }
 }

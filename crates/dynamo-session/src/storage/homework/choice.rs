@@ -17,7 +17,7 @@ use super::embed::{Address, Host};
 use super::{Homework, LAST_NAME, State, Work};
 use crate::course::study::Study;
 use crate::session::{Navigate, Session, Stored};
-use crate::storage::import;
+use crate::storage::import::homework as old_homework;
 use crate::storage::library::Scope;
 
 /// The question whether to continue earlier work, or to start as another student.
@@ -101,7 +101,7 @@ impl Homework {
             None => return self.attempt_of_older_embed(study),
         };
         if attempt.is_own() {
-            import::homework::from_device(&mut self.store, &attempt, study);
+            old_homework::from_device(&mut self.store, &attempt, study);
         }
         Some(attempt)
     }
@@ -138,10 +138,10 @@ impl Homework {
     /// An embed of an earlier release has kept its work in the tab, so that is this student's.
     fn attempt_of_older_embed(&mut self, study: &Study) -> Option<HomeworkAttempt> {
         self.embed.as_ref()?;
-        let drawn = import::homework::with_drawn_problems(&self.store, study);
+        let drawn = old_homework::with_drawn_problems(&self.store, study);
         let study = drawn.as_ref().unwrap_or(study);
         let mut attempt = self.new_attempt(study);
-        let has_work = import::homework::from_tab(&mut self.store, "", &mut attempt, study);
+        let has_work = old_homework::from_tab(&mut self.store, "", &mut attempt, study);
         if !has_work && drawn.is_none() {
             return None;
         }
@@ -154,8 +154,8 @@ impl Homework {
         // Work of earlier releases becomes an attempt to offer, unless it is the reader's own progress.
         let is_built_in = study.name.is_some();
         if !is_built_in {
-            let earlier = HomeworkAttempt::new(&study, import::homework::EARLIER.into());
-            import::homework::from_device(&mut self.store, &earlier, &study);
+            let earlier = HomeworkAttempt::new(&study, old_homework::EARLIER.into());
+            old_homework::from_device(&mut self.store, &earlier, &study);
         }
         let new = self.new_attempt(&study);
         let mut attempts = self.store.on_device(&key_prefix(&study));
@@ -196,7 +196,7 @@ impl Homework {
             self.choose_and_keep(attempt);
         }
         let mut stored = self.store.latest(attempt);
-        if import::homework::from_tab(&mut self.store, "", &mut stored, &study) {
+        if old_homework::from_tab(&mut self.store, "", &mut stored, &study) {
             self.change(&mut |attempt| attempt.clone_from(&stored));
         }
 
@@ -258,8 +258,8 @@ impl Homework {
     pub fn delete_attempt(&mut self, session: &Session, attempt: &HomeworkAttempt) -> Session {
         let Some(question) = self.question(session) else { return session.clone() };
         self.store.delete(attempt);
-        if attempt.id == import::homework::EARLIER {
-            import::homework::erase_lesson(&mut self.store, &attempt.study(&question.study));
+        if attempt.id == old_homework::EARLIER {
+            old_homework::erase_lesson(&mut self.store, &attempt.study(&question.study));
         }
         self.store.remove(Scope::Tab, LAST_NAME);
         let mut attempts = question.attempts.clone();

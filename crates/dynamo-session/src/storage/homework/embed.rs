@@ -13,7 +13,7 @@ use super::attempt::{HomeworkAttempt, assignment};
 use super::{Homework, Keeping, State};
 use crate::course::study::Study;
 use crate::session::{Session, Stored};
-use crate::storage::import;
+use crate::storage::import::homework as old_homework;
 use crate::storage::library::Scope;
 
 /// How an embed was loaded.
@@ -207,7 +207,7 @@ impl Homework {
     pub(super) fn begin_hosted(&mut self, study: Study, student: u64) {
         let mut attempt =
             self.store.latest(&HomeworkAttempt::new(&study, format!("student-{student}")));
-        if import::homework::from_tab(
+        if old_homework::from_tab(
             &mut self.store,
             &format!("student.{student}."),
             &mut attempt,

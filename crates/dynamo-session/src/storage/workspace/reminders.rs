@@ -4,7 +4,7 @@
 use super::Workspace;
 use crate::document::Handle;
 use crate::session::{Session, Stored};
-use crate::storage::import;
+use crate::storage::import::reminders as old_reminders;
 use crate::storage::library::{Scope, revision};
 
 /// Before a document's ID: the results for which its answers were written.
@@ -56,7 +56,7 @@ impl Workspace {
             }
             let name = format!("{ANSWERS}{id}");
             if self.read(Scope::Browser, &name).is_none()
-                && let Some(old) = import::reminders::of(&self.library, &id, &session.document.run)
+                && let Some(old) = old_reminders::of(&self.library, &id, &session.document.run)
             {
                 session = session.reduce(Stored::Reminders(old));
                 self.keep_answers(&id, &session.stored_reminders());
@@ -74,7 +74,7 @@ impl Workspace {
 
     /// Beside old answers, an empty list is stored too, or else they would be imported again.
     fn keep_answers(&self, id: &str, answers: &str) {
-        let has_old = import::reminders::exist(&self.library, id);
+        let has_old = old_reminders::exist(&self.library, id);
         self.keep(
             &format!("{ANSWERS}{id}"),
             if answers.is_empty() && has_old { "\n" } else { answers },
