@@ -49,6 +49,7 @@ struct DeleteWithoutContext {
     run: SharedRun,
     client: ClientId,
     key: String,
+    options: RequestOptions,
 }
 
 /// The form's state. `turn` is the run where a button applies. `reveal` is set when a field is
@@ -67,7 +68,8 @@ pub(crate) fn use_request(
     let key = use_key(shown, form);
     let options = form.options().clone();
     let value = use_value(turn, form, Key::new(key.as_str()).ok(), client);
-    let errors = use_errors((key.clone(), value.typed.clone(), options.clone()));
+    let errors =
+        use_errors((key.clone(), value.typed.clone(), options.clone(), turn.view.quorum().n()));
     let was_wrong = use_mut_ref(|| false);
     *was_wrong.borrow_mut() |= errors.needed.is_some();
     let had_wrong_option = *was_wrong.borrow();
@@ -77,7 +79,10 @@ pub(crate) fn use_request(
     let draft = Draft::new(turn, client, entered);
     let unread = use_state_eq(|| None::<DeleteWithoutContext>);
     let needs_read = unread.as_ref().is_some_and(|unread| {
-        unread.run.is_same_run(&shown.run) && unread.client == client && unread.key == key
+        unread.run.is_same_run(&shown.run)
+            && unread.client == client
+            && unread.key == key
+            && unread.options == options
     });
     let receivers = Receivers {
         errors: errors.setter(),
@@ -101,7 +106,8 @@ pub(crate) fn use_request(
     }
 }
 
-/// The form's client. It follows that of the last request, until the user chooses another.
+/// The form's client. The user chooses it, and it changes to that of the shown key's last request
+/// whenever that request is another.
 #[hook]
 fn use_client(shown: &Shown, turn: &Shown) -> ClientId {
     let dispatch = use_dispatch();
@@ -150,11 +156,11 @@ fn use_key(shown: &Shown, form: &RequestForm) -> String {
     form.key().unwrap_or(focused).to_string()
 }
 
-/// The errors of the last press. They are about the key, the value and the options that were
-/// `entered` then, so any edit clears them.
+/// The errors of the last press. They are about the key, the value, the options and the N that
+/// were `entered` then, so any edit clears them.
 #[hook]
 fn use_errors(
-    entered: (String, Option<String>, RequestOptions),
+    entered: (String, Option<String>, RequestOptions, u8),
 ) -> UseStateHandle<OperationErrors> {
     let errors = use_state_eq(OperationErrors::default);
     let clear = errors.setter();
@@ -195,6 +201,7 @@ fn use_submit(draft: Draft, receivers: Receivers) -> Callback<Verb> {
                     run,
                     client: draft.client,
                     key: draft.form.key.clone(),
+                    options: draft.form.options.clone(),
                 }));
             }
             Submission::NeedsValue(advice) => dispatch.dispatch(Action::Fail(advice)),
