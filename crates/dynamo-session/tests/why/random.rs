@@ -349,7 +349,13 @@ fn each_step_has_the_nodes_versions_and_state_that_the_trace_has() {
                 // Its nodes have acted on another request than the client's.
                 _ if facts.is_corrupted => {}
                 _ if comparison.is_beyond_the_account() => {}
-                Access::Put { replaces, .. } => comparison.put(&replaces.iter().copied().collect()),
+                Access::Put { replaces, .. } => {
+                    // A corrupted response can name a put that nobody made, which has no version.
+                    let has_corruption = all.values().any(|facts| facts.is_corrupted);
+                    let made =
+                        replaces.iter().filter(|put| all.contains_key(put) || !has_corruption);
+                    comparison.put(&made.copied().collect());
+                }
                 Access::Get { .. } => comparison.get(),
             }
             let states = shown.steps.iter().enumerate();
