@@ -97,7 +97,7 @@ fn an_error_names_line_column_and_what_was_expected() {
         line 3, column 17: expected the name of a zone, such as east, found the end of the line. Example: `crash n1 n2`
         line 3, column 20: expected the name of a zone, such as east, found 9east. Example: `restart n1 n2`
         line 3, column 20: expected from, found the end of the line. Example: `partition n1 n2 from n3 n4 n5`
-        no error
+        line 3, column 30: expected the name of a zone, such as east, found the end of the line. Example: `partition n1 n2 from n3 n4 n5`
         line 3, column 11: expected constant-5ms, uniform-1ms-9ms (minimum, maximum), lognormal-4ms-15ms (median, 99th percentile), exponential-6ms (mean) or pareto-1ms-2.5 (minimum, shape from 0.5 to 100), with durations from 1us to 60s; optionally a tail and its probability, as in pareto-235us-10+0.0878-exponential-602us, found latency=pareto-1ms-0.4. Example: `set latency=constant-5ms`
         line 3, column 11: expected a distribution whose 99th percentile is at most 60s, found latency=exponential-14s. Example: `set latency=constant-5ms`
         line 3, column 11: expected a tail probability between 0 and 1, such as 0.0878, found latency=constant-1ms+2-constant-2ms. Example: `set latency=constant-5ms`"#]].assert_eq(&errors.join("\n"));
