@@ -78,6 +78,8 @@ fn nodes_that_were_never_down_together_and_racks_keep_their_own_names() {
     let in_turn = given(THREE, &["crash n2", "restart n2", "crash n5"]);
     assert_eq!(headline(&in_turn), "n5 is down.");
     assert_eq!(bands(&in_turn), ["n2 down", "n5 down"]);
+    let replaced = given(THREE, &["crash n2", "replace n2 with n7", "crash n5"]);
+    assert!(!bands(&replaced).contains(&"west down".into()), "n7 is up");
     let racks = given("nodes=4 zones=\"a: n1 n3, b: n2 n4\"", &["crash zone b"]);
     assert_eq!(headline(&racks), "n2 and n4 are down.");
 }

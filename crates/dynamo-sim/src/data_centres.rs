@@ -1,7 +1,7 @@
 //! The data centres of a cluster, and the faults that strike whole ones.
 //!
-//! Zones are data centres if they have clients of their own, or if messages between them take longer.
-//! Other zones, such as racks, are none.
+//! All zones of a cluster are data centres if any has clients of its own, or if messages between any
+//! two take longer. Otherwise they are something closer together, such as racks.
 
 use dynamo_core::{ClientId, Duration, Endpoint, NodeId, Ring, Zone};
 
@@ -29,8 +29,8 @@ pub struct DataCentres(Vec<DataCentre>);
 pub struct Isolation {
     /// The names of those that are cut off.
     pub isolated: Vec<String>,
-    /// ` from east`, with its space. It is empty for one that is cut off from several, which are all
-    /// the others.
+    /// ` from east` or ` from each other`, with its space. It is empty if a single data centre is cut
+    /// off from all others, and there are at least two of those.
     pub from: String,
 }
 
@@ -86,14 +86,15 @@ impl DataCentres {
                 }
             }
         }
-        let is_place = |centre: &DataCentre| {
+        let makes_data_centres = |centre: &DataCentre| {
             let is_far = |other: &DataCentre| {
                 links.delay_between(&centre.zone, &other.zone) > Duration::ZERO
             };
             !centre.clients.is_empty() || all.iter().any(is_far)
         };
-        let are_places = all.len() > 1 && (has_zone_latency || all.iter().any(is_place));
-        DataCentres(if are_places { all } else { Vec::new() })
+        let are_data_centres =
+            all.len() > 1 && (has_zone_latency || all.iter().any(makes_data_centres));
+        DataCentres(if are_data_centres { all } else { Vec::new() })
     }
 
     /// All of them.
@@ -141,6 +142,7 @@ impl DataCentres {
     }
 
     /// The sides of a partition between data centres, without those that still reach all others.
+    /// Each is also compared with itself, so that a cut inside one gives `None`.
     fn sides(&self, cuts: &Cuts) -> Option<Vec<Vec<&DataCentre>>> {
         // Those on one side are cut off from the same others.
         let mut sides: Vec<(Vec<&DataCentre>, Vec<&Zone>)> = Vec::new();
@@ -161,8 +163,9 @@ impl DataCentres {
             }
         }
         let involved: usize = sides.iter().map(|(side, _)| side.len()).sum();
-        let is_complete = sides.iter().all(|(side, others)| side.len() + others.len() == involved);
-        is_complete.then(|| sides.into_iter().map(|(side, _)| side).collect())
+        let are_all_separated =
+            sides.iter().all(|(side, others)| side.len() + others.len() == involved);
+        are_all_separated.then(|| sides.into_iter().map(|(side, _)| side).collect())
     }
 }
 

@@ -135,6 +135,7 @@ fn a_side_of_a_partition_can_have_several_zones_and_single_nodes() {
         ("isolate zone West", "cut n3 c1 from n1 n2 n4 c2"),
         ("isolate zone West n2", "cut n3 c1 n2 from n1 n4"),
         ("join n5 zone=far\nisolate zone south", "cut n2 n4 c2 from n1 n3 c1 n5"),
+        ("join n5 zone=TO\nisolate zone TO", "cut n5 from n1 n2 n4 c2 n3 c1"),
         ("partition zone West from n1 n2", "cut n3 c1 from n1 n2"),
         ("partition n1 to zone West", "cut n1 to n3 c1"),
         ("heal n1 c9 | zone West", "heal n1 c9 from n3 c1"),

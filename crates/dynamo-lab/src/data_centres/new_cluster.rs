@@ -59,7 +59,7 @@ impl ClusterForm {
         }
     }
 
-    /// N for `count` data centres, with R and W at a majority of one.
+    /// N for `count` data centres, with R and W at a majority of one data centre's replicas.
     pub fn quorum(&self, count: u8) -> Quorum {
         let needed = majority(self.replicas);
         Quorum::new(count * self.replicas, needed, needed).unwrap_or(Quorum::USUAL)

@@ -22,7 +22,7 @@ impl QuorumState {
     }
 
     /// How many replicas a request can count on in a mode, and so the highest R or W. A local quorum
-    /// has those of one zone, and replicas are dealt to the zones in rounds.
+    /// has the fewest that any zone has. Replicas are dealt to the zones in rounds.
     pub(super) fn counted(&self, mode: Strictness) -> u8 {
         let n = self.quorum.0;
         if mode != Strictness::Local {
@@ -34,7 +34,8 @@ impl QuorumState {
 
     /// The settings that change the mode: the menu, "What if…" and "Same run with…" all use these.
     /// Where the new mode counts other replicas, R and W follow. A majority stays a majority, as
-    /// between Cassandra's LOCAL_QUORUM and QUORUM, and any other size is kept if it fits.
+    /// between Cassandra's LOCAL_QUORUM and QUORUM, and any other size is kept if it fits, or else
+    /// lowered. A single replica is its own majority.
     pub(super) fn change_to(&self, mode: Strictness) -> Result<Vec<Setting>, String> {
         let (before, after) = (self.counted(self.mode), self.counted(mode));
         if after == 0 {

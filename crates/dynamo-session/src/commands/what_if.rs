@@ -4,8 +4,8 @@
 pub mod choices;
 pub(crate) mod faults;
 mod names;
+mod offered;
 pub(crate) mod text;
-mod traffic;
 
 use dynamo_core::{Change, RequestId, Strategy, Strictness};
 use dynamo_sim::script::{

@@ -143,23 +143,25 @@ impl Roster {
         setup: &Setup,
     ) -> Result<(), ParseError> {
         tokens[0] = implied("cut".into(), words);
-        if tokens.iter().any(|token| token.text == "from") {
+        let (mut zones, mut unzoned) = (Vec::new(), Vec::new());
+        let mut named = tokens[1..].iter();
+        while let Some(token) = named.next() {
+            // The name of a zone may look like a keyword.
+            match (token.text == "zone").then(|| named.next()).flatten() {
+                Some(name) => zones.push(name.written.as_str()),
+                None => unzoned.push(token),
+            }
+        }
+        if unzoned.iter().any(|token| token.text == "from") {
             return Ok(());
         }
         let last = &tokens[tokens.len() - 1];
-        let keyword = tokens.iter().find(|token| token.text == "to");
-        if let Some(wrong) = keyword.or(matches!(&*last.text, "|" | "zone").then_some(last)) {
+        let keyword = unzoned.iter().copied().find(|token| matches!(&*token.text, "to" | "zone"));
+        if let Some(wrong) = keyword.or((last.text == "|").then_some(last)) {
             return Err(words.error(wrong, "nodes, clients or `zone NAME` after `isolate`"));
         }
-        let (mut zones, mut endpoints) = (Vec::new(), Vec::new());
-        let mut named = tokens[1..].iter();
-        while let Some(token) = named.next() {
-            if token.text == "zone" {
-                zones.extend(named.next().map(|name| name.written.as_str()));
-            } else {
-                endpoints.extend(endpoint(&token.text, &words.names));
-            }
-        }
+        let endpoints = unzoned.iter().filter_map(|token| endpoint(&token.text, &words.names));
+        let endpoints: Vec<Endpoint> = endpoints.collect();
         let others = self.other_side(&zones, &endpoints, setup);
         if others.is_empty() {
             return Err(words.error(last, "fewer nodes, so that one is left on the other side"));
@@ -172,7 +174,8 @@ impl Roster {
     }
 
     /// What isolated zones and endpoints are cut off from: all other nodes. An isolated zone is also
-    /// cut off from the clients of the other zones, so those are named as a whole where possible.
+    /// cut off from the clients of the other zones, so each of those zones is named as a whole
+    /// unless it has an isolated endpoint.
     fn other_side(&self, zones: &[&str], endpoints: &[Endpoint], setup: &Setup) -> Vec<SideMember> {
         let zone_of = |endpoint: &Endpoint| match endpoint {
             Endpoint::Node(node) => {
@@ -185,8 +188,9 @@ impl Roster {
             if zones.contains(&zone.as_str()) || endpoints.contains(&(*node).into()) {
                 continue;
             }
-            let is_whole = endpoints.iter().all(|endpoint| zone_of(endpoint) != Some(zone));
-            let member = match !zones.is_empty() && is_whole {
+            let has_no_isolated_endpoint =
+                endpoints.iter().all(|endpoint| zone_of(endpoint) != Some(zone));
+            let member = match !zones.is_empty() && has_no_isolated_endpoint {
                 true => SideMember::Zone(zone.clone()),
                 false => SideMember::Endpoint((*node).into()),
             };

@@ -55,8 +55,8 @@ pub struct FaultName {
 pub struct CentreName {
     /// Its name.
     pub name: String,
-    /// The number of its members.
-    pub nodes: usize,
+    /// The names of its members when the band began.
+    pub nodes: Vec<String>,
 }
 
 impl FaultName {
@@ -89,6 +89,10 @@ impl Bands {
             down: Set::new(),
             machines: Map::new(),
         }
+    }
+
+    pub(crate) fn setup(&self) -> &Setup {
+        &self.setup
     }
 
     pub(crate) fn all(&self) -> &[Band] {
@@ -200,8 +204,10 @@ impl Bands {
 
     fn fault_of(&self, node: NodeId, noun: &'static str) -> FaultName {
         let centre = self.centres.of_endpoint(node.into());
-        let centre = centre
-            .map(|centre| CentreName { name: centre.zone.to_string(), nodes: centre.nodes.len() });
+        let centre = centre.map(|centre| CentreName {
+            name: centre.zone.to_string(),
+            nodes: centre.nodes.iter().map(|member| self.setup.name(*member)).collect(),
+        });
         FaultName { noun, node: Some(self.setup.name(node)), centre }
     }
 

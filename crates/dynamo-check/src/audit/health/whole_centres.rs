@@ -2,7 +2,7 @@
 //!
 //! The bands themselves stay one for each node, because links number a run's faults by them.
 
-use super::bands::{Band, CentreName, FaultName};
+use super::bands::{Band, BandKind, FaultName};
 
 /// The bands of a run, with one for each time in which a whole data centre has the same fault. A
 /// node keeps its own band only if that lasts longer.
@@ -17,16 +17,18 @@ pub fn with_whole_centres(bands: &[Band]) -> Vec<Band> {
         };
         open.retain(|earlier| lasts_past_start(earlier, band));
         open.push(band);
-        let alike = open.iter().copied().filter(|other| is_of_same_centre(other, fault, band));
-        let members: Vec<&Band> = alike.collect();
-        if members.len() < centre.nodes {
+        let band_of = |member: &String| {
+            open.iter().copied().rfind(|other| is_same_fault_of(member, other, band))
+        };
+        let Some(members) = centre.nodes.iter().map(band_of).collect::<Option<Vec<&Band>>>() else {
             continue;
-        }
+        };
         let until = members.iter().filter_map(|member| member.until).min();
         let label = band.label.replacen(node, &centre.name, 1);
-        shown.retain(|other| {
-            (other.from, other.until) != (band.from, until) || !members.contains(&other)
-        });
+        let is_replaced = |other: &Band| {
+            members.contains(&other) && (other.from, other.until) == (band.from, until)
+        };
+        shown.retain(|other| !is_replaced(other));
         let fault =
             Some(FaultName { node: Some(centre.name.clone()), centre: None, ..fault.clone() });
         shown.push(Band { label, until, fault, ..band.clone() });
@@ -34,13 +36,16 @@ pub fn with_whole_centres(bands: &[Band]) -> Vec<Band> {
     shown
 }
 
+/// A wipe has no duration, and still coincides with the others of its moment.
 fn lasts_past_start(earlier: &Band, band: &Band) -> bool {
-    earlier.from == band.from || earlier.until.is_none_or(|until| until > band.from)
+    let is_simultaneous = earlier.kind == BandKind::Instant && earlier.from == band.from;
+    is_simultaneous || earlier.until.is_none_or(|until| until > band.from)
 }
 
-/// Whether `other` is a band like `band`, of a node of the same data centre.
-fn is_of_same_centre(other: &Band, fault: &FaultName, band: &Band) -> bool {
-    let of_other: Option<(&str, &Option<CentreName>)> =
-        other.fault.as_ref().map(|other| (other.noun, &other.centre));
-    other.kind == band.kind && of_other == Some((fault.noun, &fault.centre))
+/// Whether `other` is a band of this node with the same kind of fault as `band`.
+fn is_same_fault_of(node: &String, other: &Band, band: &Band) -> bool {
+    let (Some(fault), Some(other_fault)) = (&band.fault, &other.fault) else { return false };
+    other.kind == band.kind
+        && other_fault.noun == fault.noun
+        && other_fault.node.as_ref() == Some(node)
 }

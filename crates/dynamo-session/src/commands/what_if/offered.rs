@@ -38,13 +38,16 @@ fn latest_quorum(script: &Script) -> QuorumState {
     }
 }
 
-/// The run in a mode from its start. If it has changed to that mode, it brings the R and W along.
+/// The run in a mode from its start. If the script changes its mode along with R or W, its first
+/// quorum was chosen for another mode, so the replay has its latest one throughout.
 fn in_mode(script: &Script, state: &QuorumState, mode: Strictness) -> Option<WhatIf> {
     let mut what_if = WhatIf::mode(script, state, mode)?;
-    let (_, r, w) = state.quorum;
+    let (n, r, w) = state.quorum;
     let has_changed = |name| own_values(script, name).len() > 1;
-    if what_if.fields.len() == 1 && has_changed("mode") && (has_changed("r") || has_changed("w")) {
+    let keeps_r_and_w = !what_if.changes("r");
+    if keeps_r_and_w && has_changed("mode") && (has_changed("r") || has_changed("w")) {
         what_if.fields.extend([("r", r.to_string()), ("w", w.to_string())]);
+        what_if.fields.extend((n != script.setup.quorum.n()).then(|| ("n", n.to_string())));
     }
     Some(what_if)
 }
