@@ -38,7 +38,7 @@ export interface DynamoPlaygroundAttributes {
   /** The live view beside the ring. With `none`, the run opens no view by itself either. */
   view?: "replicas" | "versions" | "messages" | "merkle" | "gossip" | "load" | "traffic" | "none";
   /** What the stage shows: one key, all keys or gossip. */
-  mode?: "key" | "keys" | "merkle" | "gossip";
+  mode?: "key" | "keys" | "traffic" | "merkle" | "gossip";
   /** The default follows the system. */
   theme?: "light" | "dark";
   /**

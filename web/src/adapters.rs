@@ -15,6 +15,7 @@ pub(crate) mod package;
 mod page_load;
 pub(crate) mod pictures;
 pub(crate) mod reload;
+pub(crate) mod slides;
 mod standalone;
 mod translation;
 pub(crate) mod trap;

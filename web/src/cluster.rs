@@ -85,7 +85,7 @@ impl ClusterProps {
         let has_traffic = self.shown.run.index().loads.at(self.shown.view.moment).is_some();
         self.is_grouped()
             && match self.topic {
-                Topic::OneKey => true,
+                Topic::OneKey | Topic::Traffic => true,
                 Topic::AllKeys | Topic::Gossip => has_traffic,
                 Topic::Merkle => false,
             }

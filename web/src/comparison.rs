@@ -20,7 +20,7 @@ const MOST: usize = 60;
 
 /// The tables of the comparison with another branch.
 pub(crate) fn compare(shown: &Shown, dispatch: &Dispatch) -> Html {
-    let Some(beside) = shown.comparison.as_ref().filter(|it| !it.is_variant) else {
+    let Some(beside) = &shown.comparison else {
         return Html::default();
     };
     let names = sides(shown, beside).map(|side| side.name);

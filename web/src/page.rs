@@ -25,6 +25,7 @@ mod shell;
 mod story;
 mod tool_list;
 mod tools;
+mod traffic;
 
 use std::rc::Rc;
 

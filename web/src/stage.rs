@@ -15,6 +15,7 @@ pub(crate) mod pair;
 pub(crate) mod pointer;
 pub(crate) mod replay;
 pub(crate) mod still;
+pub(crate) mod strip;
 pub(crate) mod summary;
 mod zoom;
 

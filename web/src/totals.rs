@@ -1,26 +1,25 @@
 //! The totals of a workload, the choice of a second run, and the health chart as a table or a file.
 
-mod latency;
 mod period;
 mod same_run;
+pub(crate) mod table;
 
 use std::ops::RangeInclusive;
 use std::rc::Rc;
 
 use dynamo_check::audit::Unseen;
-use dynamo_check::audit::health::ClientOutcome;
 use dynamo_core::Versioning;
 use dynamo_explain::phrases::text::instant;
 use dynamo_lab::csv;
-use dynamo_lab::health::{Interval, Timeline, chart, describe};
+use dynamo_lab::health::{Interval, chart, describe};
 use dynamo_lab::picture::time;
-use dynamo_session::shown::health::{ADDED, Report, WHY_LATEST};
+use dynamo_session::shown::health::{ADDED, Report};
 use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::Time;
 use dynamo_sim::trace::EventId;
 use yew::prelude::*;
 
-use crate::adapters::files;
+use crate::adapters::{files, slides};
 use crate::kit::tag;
 use crate::platform::theme;
 use crate::state::store::{Dispatch, use_dispatch};
@@ -57,7 +56,14 @@ pub(crate) fn Totals(TotalsProps { report }: &TotalsProps) -> Html {
     };
     let session = dispatch.session();
     let is_free = session.offers().spoilers && !report.is_added;
-    let has_menu = Surface::of(&session).chooses_period(&session) && !report.is_added;
+    let surface = Surface::of(&session);
+    let has_menu = surface.chooses_period(&session) && !report.is_added && !surface.is_presenting;
+    // The page around an embed seldom lets it write an image to the clipboard.
+    let has_copy = has_menu && !surface.is_embed;
+    let copy = {
+        let dispatch = dispatch.clone();
+        move |_: MouseEvent| slides::copy(&dispatch.session(), None, &dispatch)
+    };
     let total = &report.shown_timeline().total;
     let period = total.start..=total.end;
     let siblings = is_free.then(|| why_siblings(session.pictured_run(), period)).flatten();
@@ -67,16 +73,16 @@ pub(crate) fn Totals(TotalsProps { report }: &TotalsProps) -> Html {
     };
     html! {
         <section class="totals" aria-label="Totals">
-            <div class="totals-figures">
-                if has_menu { <period::PeriodMenu report={report.clone()} /> }
-                { totals(report, has_menu, &dispatch) }
-                { latency::tables(&report.runs) }
-            </div>
-            if report.is_added {
-                { tag::hint(ADDED) }
-            } else if Surface::of(&session).other_runs {
-                <SameRun document={session.document.clone()} />
+            if has_menu || has_copy {
+                <div class="totals-head">
+                    if has_menu { <period::PeriodMenu report={report.clone()} /> }
+                    if has_copy { <button type="button" class="button" title="Copy the picture and its figures as a slide" onclick={copy}>{ "Copy" }</button> }
+                </div>
             }
+            // Above the table, whose rows come and go.
+            if surface.other_runs && !report.is_added { <SameRun document={session.document.clone()} /> }
+            <div class="totals-figures">{ table::whole(report, period::caption(report, has_menu), &dispatch) }</div>
+            if report.is_added { { tag::hint(ADDED) } }
             if let Some(siblings) = siblings { { tag::hint(siblings) } }
             <div class="totals-more">
                 <button type="button" class="fold-button" aria-expanded={is_open.to_string()} onclick={toggle}>{ "More about the chart" }</button>
@@ -85,7 +91,7 @@ pub(crate) fn Totals(TotalsProps { report }: &TotalsProps) -> Html {
                         its requests with \"Why?\".") } }
                     if has_menu { { tag::hint("Select the name of a fault to count only its \
                         duration, and again to count the whole run.") } }
-                    { tag::hint("Stale reads are counted among the successful gets of keys that had been written.") }
+                    { tag::hint("A read can be stale only if it succeeds, and if its key had been written.") }
                     <div class="actions">
                         { save("Save SVG", "svg", |report, title| chart::svg(&report.runs, title, &theme::colour)) }
                         { save("Save CSV", "csv", |report, _| as_csv(report)) }
@@ -145,60 +151,6 @@ fn as_csv(report: &Report) -> String {
         }
     }
     csv::document(&all)
-}
-
-fn totals(report: &Report, has_menu: bool, dispatch: &Dispatch) -> Html {
-    let row = |name: &str, cell: &dyn Fn(&Timeline) -> (Html, Option<&'static str>)| {
-        let cells = report.runs.iter().map(|(_, run)| cell(run));
-        html! {
-            <tr>
-                <th scope="row">{ name }</th>
-                { for cells.map(|(text, class)| html! { <td {class}>{ text }</td> }) }
-            </tr>
-        }
-    };
-    html! {
-        <table class={classes!("totals-table", if report.runs.len() > 1 { "table" } else { "is-single" })}>
-            <caption>{ period::caption(report, has_menu) }</caption>
-            if report.runs.len() > 1 {
-                <thead><tr><td />{ for report.runs.iter().map(|(name, _)| html! { <th scope="col">{ name }</th> }) }</tr></thead>
-            }
-            <tbody>
-                { setbacks(report, ClientOutcome::Failed, dispatch) }
-                { setbacks(report, ClientOutcome::Stale, dispatch) }
-                { row("Lost writes", &|run| match run.lost_writes {
-                    0 => ("none".into(), None),
-                    count => (count.to_string().into(), Some("is-failed")),
-                }) }
-                { row("Requests", &|run| (run.total.requests().to_string().into(), None)) }
-            </tbody>
-        </table>
-    }
-}
-
-/// The row of the failed requests or of the stale reads. A count opens "Why?" for the latest one.
-fn setbacks(report: &Report, outcome: ClientOutcome, dispatch: &Dispatch) -> Html {
-    let (name, class) = match outcome {
-        ClientOutcome::Failed => ("Failed requests", "is-failed"),
-        _ => ("Stale reads", "is-stale"),
-    };
-    let cell = |(index, (_, run)): (usize, &(String, Timeline))| {
-        let count = run.total.counts[outcome as usize];
-        if count == 0 {
-            return html! { <td>{ "none" }</td> };
-        }
-        let (share, of) = match outcome {
-            ClientOutcome::Failed => (run.total.failed_share(), run.total.requests()),
-            _ => (run.total.stale_share(), run.total.reads),
-        };
-        let text = html! { <><span>{ share }</span>{ " " }<small>{ format!("({count} of {of})") }</small></> };
-        let Some(why) = report.why_latest(index, outcome) else {
-            return html! { <td {class}>{ text }</td> };
-        };
-        let onclick = dispatch.callback::<MouseEvent>(why);
-        html! { <td {class}><button type="button" class="totals-why" title={WHY_LATEST} {onclick}>{ text }</button></td> }
-    };
-    html! { <tr><th scope="row">{ name }</th>{ for report.runs.iter().enumerate().map(cell) }</tr> }
 }
 
 /// The text equivalent of one run's chart. Its numbers open a request, as the bars do.

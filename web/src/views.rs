@@ -14,11 +14,10 @@ mod outage;
 mod replicas;
 mod shares;
 mod summary;
-mod traffic;
 pub(crate) mod versions;
 mod walk;
 
-use dynamo_analysis::overview::Tab;
+use dynamo_analysis::overview::{Mode, Tab};
 use dynamo_analysis::pick::Pick;
 use dynamo_scene::svg::Picture;
 use dynamo_session::session::Select;
@@ -31,7 +30,6 @@ use crate::kit::tabs::tab_row;
 use crate::kit::tag;
 use crate::parts::enlarge::{Size, size_button};
 use crate::state::store::use_dispatch;
-use crate::state::surface::Surface;
 
 /// The props of [`Views`].
 #[derive(Clone, PartialEq, Properties)]
@@ -51,7 +49,7 @@ pub(crate) struct ViewsProps {
     /// Whether the view was opened from a menu, and so needs a way back.
     #[prop_or_default]
     pub can_close: bool,
-    /// What Traffic shows with the latency.
+    /// The figures of the traffic, which are shown with its latency.
     #[prop_or_default]
     pub totals: Option<Html>,
 }
@@ -75,10 +73,14 @@ pub(crate) fn Views(props: &ViewsProps) -> Html {
     let ViewsProps { shown, view, is_staged, has_modes, bar, can_close, totals } = props;
     let (shown, dispatch, selected) = (shown.clone(), use_dispatch(), *view);
     let (opened, step) = (dispatch.session().document.opened, shown.step_view.step);
-    let has_traffic = *has_modes || shown.report.is_some();
+    let has_traffic = shown.report.is_some();
     let has_latency = selected == Tab::Traffic || shown.step_view.tab == Some(Tab::Traffic);
     let all = if *has_modes {
-        Tab::of_free_play(shown.mode, shown.comparison.is_some() && selected == Tab::Traffic)
+        Tab::of_free_play(
+            shown.mode,
+            has_traffic,
+            shown.comparison.is_some() && selected == Tab::Traffic,
+        )
     } else {
         let traffic = (has_traffic || has_latency).then_some(Tab::Traffic);
         Tab::of(shown.mode).iter().copied().chain(traffic).collect()
@@ -108,10 +110,6 @@ pub(crate) fn Views(props: &ViewsProps) -> Html {
         (Tab::Merkle, _) => merkle::merkle(&shown, key, is_free),
         (Tab::Gossip, _) => gossip::gossip(&shown, &dispatch),
         (Tab::Load, _) => html! { <load::Load {shown} {is_free} /> },
-        // This has the form that changes the traffic.
-        (Tab::Traffic, _) if *has_modes && Surface::of(&session).commands => {
-            html! { <traffic::Traffic key={opened} {shown} totals={totals.clone()} /> }
-        }
         // A step that selects this tab is about the histogram.
         (Tab::Traffic, Some(report)) if shown.step_view.tab == Some(Tab::Traffic) => {
             html! { <><latency::Latency {report} />{ for totals.clone() }</> }
@@ -149,10 +147,17 @@ struct TabsProps {
 #[component]
 fn Tabs(TabsProps { selected, all, has_traffic }: &TabsProps) -> Html {
     let (dispatch, selected, all) = (use_dispatch(), *selected, all.clone());
-    let label =
-        |tab: Tab| if tab == Tab::Traffic && !has_traffic { "Latency" } else { tab.label() };
+    let label = |tab: Tab| match (tab, has_traffic) {
+        (Tab::Traffic, true) => "Figures",
+        (Tab::Traffic, false) => "Latency",
+        _ => tab.label(),
+    };
     let tabs = all.iter().map(|it| (id(*it), label(*it))).collect();
     let at = all.iter().position(|it| *it == selected).unwrap_or(0);
-    let on_select = Callback::from(move |at: usize| dispatch.dispatch(Select::View(all[at])));
+    let on_select = Callback::from(move |at: usize| {
+        // The figures are the default view of All keys. As its chosen view they are the Traffic mode.
+        let is_default = all[at] == Tab::Traffic && dispatch.session().mode() == Mode::Keys;
+        dispatch.dispatch(if is_default { Select::DefaultView } else { Select::View(all[at]) });
+    });
     tab_row("Live views", "view", tabs, at, on_select)
 }

@@ -106,6 +106,7 @@ fn shown(run: &SharedRun, tree: &Rc<BranchTree>, moment: Moment) -> Shown {
         view: Rc::new(run.get().view_at(moment)),
         events: run.events_at(moment),
         mode: Mode::Key,
+        topic: Default::default(),
         focus: Some(facts::key()),
         pick: None,
         client: None,

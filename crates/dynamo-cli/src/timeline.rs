@@ -4,6 +4,7 @@ use std::path::{Path, PathBuf};
 
 use dynamo_core::Duration;
 use dynamo_lab::csv;
+use dynamo_lab::health::figures::Figures;
 use dynamo_lab::health::{Timeline, chart, describe, interval_for};
 use dynamo_sim::Run;
 use dynamo_sim::script::unused_settings;
@@ -77,7 +78,7 @@ pub fn timeline(arguments: &Arguments) -> Outcome<Verdict> {
     Ok(if report_missing_targets(source, &run) { Verdict::MissingTarget } else { verdict })
 }
 
-/// The rows in aligned columns, then the faults and the totals.
+/// The rows in aligned columns, then the faults and the figures.
 fn text(timeline: &Timeline) -> String {
     let rows = timeline.rows();
     let width = |column: usize| rows.iter().map(|row| row[column].len()).max().unwrap_or(0);
@@ -86,7 +87,8 @@ fn text(timeline: &Timeline) -> String {
         let cells = row.iter().zip(&widths).map(|(cell, width)| format!("{cell:>width$}"));
         cells.collect::<Vec<_>>().join("  ").trim_end().to_string()
     };
-    let notes = timeline.bands.iter().map(describe).chain([timeline.summary()]);
+    let figures = Figures::of(&[(String::new(), timeline.clone())]);
+    let notes = timeline.bands.iter().map(describe).chain(figures.lines());
     rows.iter().map(line).chain([String::new()]).chain(notes).map(|it| it + "\n").collect()
 }
 

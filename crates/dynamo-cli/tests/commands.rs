@@ -288,7 +288,7 @@ fn a_timeline_counts_each_request_once_and_draws_the_faults() {
     assert_eq!((code, rows.len()), (0, 7), "{csv}");
     assert_eq!(rows[0][..5], ["start_ms", "end_ms", "ok", "stale", "failed"]);
     let counted = rows[1..].iter().flat_map(|row| &row[2..5]).map(|it| it.parse::<u64>().unwrap());
-    let summary = format!("Of {} requests", counted.sum::<u64>());
+    let summary = format!("{} requests in all", counted.sum::<u64>());
     assert!(dynamo(&["timeline", "-"], text).1.contains(&summary), "{summary}");
     assert!(rows[1][4] == "0" && rows[3][4] != "0" && rows[3][10] == "n1 down; n2 down", "{csv}");
 

@@ -1,11 +1,13 @@
 //! What clients experienced in one run, in equal intervals and in total for a period.
 
 pub mod chart;
+pub mod figures;
 pub mod period;
 
 use dynamo_check::audit::health::with_whole_centres;
-use dynamo_check::audit::health::{Band, ClientOutcome, Health, Response};
-use dynamo_core::Duration;
+use dynamo_check::audit::health::{Band, ClientOutcome, Health, LostWrites, Response};
+use dynamo_core::collections::Map;
+use dynamo_core::{ClientId, Duration};
 use dynamo_explain::phrases::text::instant;
 use dynamo_sim::trace::{EventId, Trace};
 use dynamo_sim::{Run, Time};
@@ -13,7 +15,6 @@ use period::Span;
 
 use crate::csv;
 use crate::histogram::{Histogram, SampleRun};
-use crate::picture::percent;
 
 /// The most intervals of a run, unless their length is chosen.
 const MOST_INTERVALS: u64 = 60;
@@ -89,20 +90,6 @@ impl Interval {
         // A histogram rounds, which could put the percentile above the maximum.
         Some(value.min(self.slowest?.0.as_micros()))
     }
-
-    /// The share of requests that failed.
-    pub fn failed_share(&self) -> String {
-        share(self.counts[2], self.requests())
-    }
-
-    /// The share of reads that were stale.
-    pub fn stale_share(&self) -> String {
-        share(self.counts[1], self.reads)
-    }
-}
-
-fn share(part: u64, of: u64) -> String {
-    percent(part as f64 / of.max(1) as f64)
 }
 
 /// The health of a run from its start up to some time.
@@ -119,7 +106,11 @@ pub struct Timeline {
     /// The puts and deletes among them.
     pub puts: Interval,
     /// The writes that were lost in that period.
-    pub lost_writes: usize,
+    pub lost_writes: LostWrites,
+    /// The requests of that period, by their client.
+    pub by_client: Map<ClientId, Interval>,
+    /// The data centre of each of those clients that has one.
+    pub homes: Map<ClientId, String>,
     /// The name of the counted period, if it has one.
     pub period_name: Option<String>,
     /// The faults and changes.
@@ -185,27 +176,20 @@ impl Timeline {
             }
             requests.end = until;
         }
+        if !continues {
+            self.by_client = Map::new();
+        }
         let counted = self.total.requests() as usize;
         for response in responses_between(health, span.from, until).iter().skip(counted) {
             self.total.add(response);
             let of_its_kind = if response.is_get { &mut self.gets } else { &mut self.puts };
             of_its_kind.add(response);
+            self.by_client.entry(response.request.client).or_default().add(response);
         }
+        let home = |client: &ClientId| Some((*client, health.zone_of(*client)?.to_string()));
+        self.homes = self.by_client.keys().filter_map(home).collect();
         self.lost_writes = health.lost_writes(trace, span.from, until);
         self.period_name.clone_from(&span.name);
-    }
-
-    /// The totals in words.
-    pub fn summary(&self) -> String {
-        let total = &self.total;
-        format!(
-            "Of {requests} requests, {failed} failed. {stale} of reads were stale. Lost writes: \
-             {lost}.",
-            requests = total.requests(),
-            failed = total.failed_share(),
-            stale = total.stale_share(),
-            lost = self.lost_writes
-        )
     }
 
     /// The intervals as rows of a table, below the names of its columns.

@@ -74,10 +74,10 @@ fn lost_writes_agree_with_the_summary_of_the_checks() {
     for faults in [wiped.to_string(), format!("{single}{removed}at 5s restart n3\n")] {
         let run = play(&format!("at 0s workload keys=20 length=2s\n{faults}until 30s\n"));
         assert_eq!(
-            timeline(&run).lost_writes,
+            timeline(&run).lost_writes.count,
             dynamo_check::summary::Summary::of(&run).lost_writes
         );
-        lost.push(timeline(&run).lost_writes);
+        lost.push(timeline(&run).lost_writes.count);
     }
     assert!(!lost.contains(&0), "{lost:?}");
 }
@@ -88,7 +88,7 @@ fn sloppy_trades_stale_reads_for_the_requests_that_strict_fails() {
     let strict = timeline(&outage_with("r=2 w=2 mode=strict")).total;
     let sloppy = timeline(&run).total;
     assert_eq!(sloppy.requests(), strict.requests());
-    assert!((6..10).contains(&(100 * sloppy.counts[1] / sloppy.reads)), "{}", sloppy.stale_share());
+    assert!((6..10).contains(&(100 * sloppy.counts[1] / sloppy.reads)), "{sloppy:?}");
     assert!((10..14).contains(&(100 * strict.counts[2] / strict.requests())));
     assert!(sloppy.counts[2] * 20 < strict.counts[2] && strict.counts[1] == 0);
 }
@@ -155,7 +155,14 @@ fn a_press_selects_a_request_of_the_spike_under_it() {
     let sloppy = play(OUTAGE);
     let strict = outage_with("r=2 w=2 mode=strict");
     let runs = [&sloppy, &strict].map(|run| (String::new(), timeline(run)));
-    let chart = HealthChart { runs: &runs, end: Time(60_000_000), width: 600.0, lane: 40.0 };
+    let chart = HealthChart {
+        runs: &runs,
+        end: Time(60_000_000),
+        width: 600.0,
+        lane: 40.0,
+        has_margin: false,
+        has_convergence: true,
+    };
     let select = |y| chart.select(Point::new(125.0, y));
     let [first, second] = [0, 1].map(|run| &runs[run].1.intervals[12]);
     assert_eq!(select(70.0), Some((0, first.examples[0].expect("a stale read"))));
@@ -171,7 +178,14 @@ fn a_long_outage_has_its_label_although_short_ones_precede_it() {
          at 2s restart n2\nat 3s crash n3\nuntil 60s\n",
     );
     let runs = [(String::new(), timeline(&run))];
-    let chart = HealthChart { runs: &runs, end: Time(60_000_000), width: 600.0, lane: 40.0 };
+    let chart = HealthChart {
+        runs: &runs,
+        end: Time(60_000_000),
+        width: 600.0,
+        lane: 40.0,
+        has_margin: false,
+        has_convergence: true,
+    };
     assert!(chart.items().iter().any(|item| item.shape.text() == Some("n3 down at 3 s")));
 }
 
@@ -183,7 +197,15 @@ fn a_label_that_others_displace_states_when_its_fault_began() {
     );
     let runs = [(String::new(), timeline(&run))];
     for width in [360.0, 560.0] {
-        let items = HealthChart { runs: &runs, end: Time(30_000_000), width, lane: 40.0 }.items();
+        let items = HealthChart {
+            runs: &runs,
+            end: Time(30_000_000),
+            width,
+            lane: 40.0,
+            has_margin: false,
+            has_convergence: true,
+        }
+        .items();
         let texts = items.iter().filter_map(|item| item.shape.text());
         let labels: Vec<&str> = texts.filter(|text| text.contains("down")).collect();
         assert_eq!(labels, ["n1 down", "n2 down", "+ n3 down at 5.4 s", "+ n4 down at 6 s"]);
@@ -196,7 +218,15 @@ fn an_outage_that_goes_on_is_named_from_its_beginning() {
     let runs = [(String::new(), timeline(&run))];
     // The second axis leaves no room for the time.
     for (end, label) in [(30_000_000, "+ n3 down at 5.4 s"), (7_500_000, "+ n3 down")] {
-        let items = HealthChart { runs: &runs, end: Time(end), width: 400.0, lane: 40.0 }.items();
+        let items = HealthChart {
+            runs: &runs,
+            end: Time(end),
+            width: 400.0,
+            lane: 40.0,
+            has_margin: false,
+            has_convergence: true,
+        }
+        .items();
         assert!(items.iter().any(|item| item.shape.text() == Some(label)), "{label}");
     }
 }
@@ -240,9 +270,16 @@ fn the_chart_marks_the_period_and_its_legend_counts_it() {
     assert!(total.requests() * 4 < whole.requests() && total.counts[2] * 2 > whole.counts[2]);
     assert_eq!(gets.counts[2] + puts.counts[2], total.counts[2]);
 
-    let legend = format!("failed ({})", total.failed_share());
+    let legend = format!("{} failed", total.counts[2]);
     let runs = [(String::new(), counted)];
-    let chart = HealthChart { runs: &runs, end: Time(60_000_000), width: 600.0, lane: 40.0 };
+    let chart = HealthChart {
+        runs: &runs,
+        end: Time(60_000_000),
+        width: 600.0,
+        lane: 40.0,
+        has_margin: false,
+        has_convergence: true,
+    };
     let items = chart.items();
     let has_text = |text: &str| items.iter().any(|item| item.shape.text() == Some(text));
     assert!(has_text(&legend) && has_text("during the partition"));

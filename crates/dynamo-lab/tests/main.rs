@@ -3,6 +3,7 @@
 mod audit;
 mod counts;
 mod diagnosis;
+mod figures;
 mod health;
 mod laboratory;
 mod pictures;

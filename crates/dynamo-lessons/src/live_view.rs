@@ -7,7 +7,7 @@ use dynamo_sim::{Command, Script};
 
 use crate::Lesson;
 
-const OPTIONS: &str = "expected a view option: mode key, mode keys, mode merkle, mode gossip, chart hashing, chart latency, clocks A vs B, \
+const OPTIONS: &str = "expected a view option: mode key, mode keys, mode traffic, mode merkle, mode gossip, chart hashing, chart latency, clocks A vs B, \
     compare SETTING=VALUE, trees before-repair, traffic FIELD=VALUE ..., health off, \
     contexts, quorums, layout stage, layout side, solution STEP";
 const SETTINGS: &str = "expected a setting to compare with: versions=dotted, versions=clocks, \
@@ -83,7 +83,12 @@ impl ViewBlock {
         }
         let mut options = Vec::new();
         for (index, line) in lines(block).skip(usize::from(tab.is_some())) {
-            options.push(option(line).map_err(|expected| (index, expected))?);
+            // Traffic is stored as All keys with that view.
+            if name_and_value(line) == ("mode".into(), "traffic".into()) {
+                options.extend([ViewOption::Mode(Mode::Keys), ViewOption::Tab(Tab::Traffic)]);
+            } else {
+                options.push(option(line).map_err(|expected| (index, expected))?);
+            }
         }
         Ok(ViewBlock { tab, options })
     }

@@ -38,7 +38,7 @@ pub(crate) use way::Way;
 /// The width of a scene of the default size.
 pub const WIDTH: f64 = 700.0;
 /// The height of a scene of the default size.
-pub(crate) const HEIGHT: f64 = 620.0;
+pub const HEIGHT: f64 = 620.0;
 /// The centre of the ring at the default size.
 pub const CENTRE: Point = Point::new(350.0, 320.0);
 /// The radius of the ring at the default size.

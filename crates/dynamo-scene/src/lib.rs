@@ -21,6 +21,8 @@
 // | `stage` | The ring at one simulation time. It has six layers, because a browser repaints a changed surface whole. |
 // | `sequence_diagram`, `search`, `canvas` | The message diagram; anti-entropy as a search; the shapes of both |
 // | `difference_marks`, `badges` | Where two runs differ; the legend |
+// | `strip` | The cluster under traffic, as a row of clients above a row of nodes |
+// | `slide` | Pictures side by side in a 16:9 image |
 // | `chart` | Charts with confidence intervals |
 // | `film` | Scenes as an animated SVG |
 // | `layout`, `mark`, `palette`, `shape`, `svg` | Positions, message styles, colours, shapes and SVG output |
@@ -46,7 +48,11 @@ pub mod sequence_diagram;
 #[doc(hidden)]
 pub mod shape;
 #[doc(hidden)]
+pub mod slide;
+#[doc(hidden)]
 pub mod stage;
+#[doc(hidden)]
+pub mod strip;
 pub mod svg;
 
 pub use stage::stage;

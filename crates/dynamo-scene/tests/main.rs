@@ -6,3 +6,4 @@ mod palette;
 mod ring;
 mod scenes;
 mod sequence_diagram;
+mod strip;

@@ -303,7 +303,7 @@ impl Document {
 
     /// The names of the script's run and of its variant, if the two are compared.
     pub fn variant_names(&self) -> Option<[String; 2]> {
-        Some(self.variant()?.run_names(self.run.get().script()))
+        Some(self.variant()?.run_names(self.run.get().script(), Time::ZERO..=Time(u64::MAX)))
     }
 
     /// Whether the end is part of a prepared script, so that playback pauses there under traffic.

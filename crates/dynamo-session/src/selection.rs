@@ -5,6 +5,8 @@ pub mod opening;
 pub mod step_view;
 pub mod topic;
 
+use std::collections::BTreeMap;
+
 use dynamo_analysis::overview::{Mode, Tab};
 use dynamo_analysis::pick::Pick;
 use dynamo_core::{ClientId, Key, NodeId};
@@ -46,8 +48,8 @@ pub struct Selection {
     pub is_to_scale: bool,
     /// Whether a click on the ring marks nodes and clients for a partition.
     pub cutting: bool,
-    /// What was typed into the form for traffic, which is not rendered beside other views.
-    pub traffic: Option<Vec<String>>,
+    /// What has been typed into the fields of a workload and is not applied yet, by their names.
+    pub traffic: BTreeMap<&'static str, String>,
     /// The period whose requests are counted, if the user or a link has chosen one.
     pub period: Option<Period>,
 }

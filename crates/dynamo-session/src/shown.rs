@@ -15,6 +15,8 @@ pub mod replay;
 pub mod ring_data;
 pub mod rings;
 mod seats;
+pub mod slide;
+pub mod traffic;
 pub mod trees;
 pub mod watch;
 
@@ -37,6 +39,7 @@ use crate::merge::Merging;
 use crate::overlays::why::Why;
 use crate::playback::NextTurn;
 use crate::selection::step_view::StepView;
+use crate::selection::topic::Topic;
 use crate::shown::health::Report;
 use crate::shown::pair::SecondRun;
 use crate::status::ClusterStatus;
@@ -59,6 +62,8 @@ pub struct Shown {
     pub events: usize,
     /// The mode of the stage.
     pub mode: Mode,
+    /// The mode of free play that this mode and the selected view stand for.
+    pub topic: Topic,
     /// The key in focus: its versions have colours.
     pub focus: Option<Key>,
     /// The selection.
@@ -73,7 +78,7 @@ pub struct Shown {
     pub merging: Option<Merging>,
     /// The open explanation.
     pub why: Option<Rc<Why>>,
-    /// The second run, if two runs are compared.
+    /// The second run, if two branches are compared.
     pub comparison: Option<Rc<SecondRun>>,
     /// What clients have experienced, if the run has a workload.
     pub report: Option<Rc<Report>>,
@@ -93,7 +98,7 @@ impl PartialEq for Shown {
             && self.tree == other.tree
             && self.events == other.events
             && self.step_place() == other.step_place()
-            && self.mode == other.mode
+            && (self.mode, self.topic) == (other.mode, other.topic)
             && self.focus == other.focus
             && self.pick == other.pick
             && self.viewer() == other.viewer()
@@ -158,6 +163,16 @@ impl Shown {
     /// A step or an explanation's picture can end without an event.
     fn step_place(&self) -> (usize, bool) {
         (self.run.index().steps.over(self.view.moment), self.reason().is_some())
+    }
+
+    /// Whether the stage has the picture of Traffic. An explanation is about one key, and a lesson's
+    /// step may be about single requests, or about traffic that its run does not have.
+    pub fn is_traffic(&self) -> bool {
+        let has_own_traffic = match &self.report {
+            Some(report) => !report.is_added,
+            None => self.step_view.step.is_none(),
+        };
+        self.topic == Topic::Traffic && self.why.is_none() && has_own_traffic
     }
 
     /// The view beside the stage: the chosen one, or else the first of the mode.

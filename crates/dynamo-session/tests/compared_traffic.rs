@@ -49,7 +49,7 @@ fn notice(session: &Session) -> String {
 fn replay_in_settings_compares_and_only_continuing_replaces_the_run() {
     let own = local();
     let compared = replayed(&own, &[("r", "5"), ("w", "5"), ("mode", "strict")]);
-    assert_eq!(names(&compared), ["R = 2, W = 2, local quorum", "R = 5, W = 5, strict quorum"]);
+    assert_eq!(names(&compared), ["local quorum, R = 2, W = 2", "strict quorum, R = 5, W = 5"]);
     assert!(compared.document.run.is_same_run(&own.document.run));
     assert_eq!(compared.text(), own.text());
 

@@ -8,7 +8,6 @@ use dynamo_session::session::{
     Action, Branching, Clock, Explain, Jump, Select, Session, Transport,
 };
 use dynamo_session::shown::health::Report;
-use dynamo_session::shown::pair::{Cache, beside};
 use dynamo_session::shown::ring_data::RingData;
 use dynamo_session::trace::order::Way;
 use dynamo_session::{address, files};
@@ -88,9 +87,8 @@ fn the_explained_variant_is_drawn_played_and_linked_in_its_place() {
     assert!(RingData::of(&asking, asking.playhead()).run.is_same_run(variant));
     assert!(asking.explanation().is_some());
 
-    let view = variant.get().view_at(asking.playhead());
-    let other = beside(&mut Cache::default(), &asking, &view, 0, true).expect("two rings");
-    assert!(other.is_first && other.run().0.is_same_run(&start.document.run));
+    let report = Report::of(&asking, None).expect("a report");
+    assert_eq!(report.timeline_of(&start.document.run), Some(&report.runs[0].1), "it stays first");
 
     let stepped = asking.reduce(Transport::Step(Way::Forward));
     assert!(variant.index().told.contains(&stepped.playhead()));

@@ -57,6 +57,7 @@ mod textbook;
 mod timeouts;
 mod topics;
 mod tour;
+mod traffic_mode;
 mod turns;
 mod what_if;
 mod why;

@@ -67,7 +67,7 @@ fn traffic_leaves_merkle_and_gossip_on_the_stage() {
     let start = |topic| played(&[], topic).reduce(command("workload rate=5")).selection.topic();
     assert_eq!(
         Topic::VARIANTS.iter().copied().map(start).collect_vec(),
-        [Topic::AllKeys, Topic::AllKeys, Topic::Merkle, Topic::Gossip]
+        [Topic::Traffic, Topic::Traffic, Topic::Traffic, Topic::Merkle, Topic::Gossip]
     );
 }
 

@@ -11,6 +11,7 @@ use dynamo_session::session::{Action, Clock, Explain, Select, Session, Transport
 use dynamo_session::shown::health::{Report, counts};
 use dynamo_sim::{Moment, Time};
 
+use crate::integration::driver::why_of;
 use crate::integration::driver::{asked, opened};
 
 const FAILED: usize = ClientOutcome::Failed as usize;
@@ -79,14 +80,14 @@ fn a_press_on_a_band_counts_its_duration_and_another_the_whole_run() {
 #[test]
 fn a_count_explains_a_request_of_its_period_and_stays_while_it_does() {
     let session = at(8).reduce(Select::Period(Period::Fault(0)));
-    let failure = report(&session).why_latest(0, ClientOutcome::Failed);
+    let failure = why_of(&report(&session), "Failed requests");
     let asking = failure.map(|why| session.reduce(why).playhead().time);
     assert!(asking.is_none_or(|time| time < seconds(3)), "not one of the partition");
 
     let session = at(8);
     let before = report(&session);
     assert!(before.shown_timeline().total.counts[FAILED] > 0);
-    let asking = session.reduce(before.why_latest(0, ClientOutcome::Failed).expect("a failure"));
+    let asking = session.reduce(why_of(&before, "Failed requests").expect("a failure"));
     assert!((seconds(4)..seconds(8)).contains(&asking.playhead().time));
     assert_eq!(report(&asking).shown_timeline().total, before.shown_timeline().total);
 

@@ -9,6 +9,11 @@ use serde::{Deserialize, Serialize};
 pub struct Rate(u32);
 
 impl Rate {
+    /// The probability in parts per million.
+    pub fn in_millionths(self) -> u32 {
+        self.0
+    }
+
     /// Never.
     pub const NEVER: Rate = Rate(0);
 

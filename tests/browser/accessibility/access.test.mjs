@@ -136,6 +136,7 @@ journey("the ring follows the font size, and Remove keeps its place under traffi
   const place = await button(page, "Remove n5").boundingBox();
   await page.getByRole("switch", { name: "Traffic" }).check();
   await button(page, "Pause").click();
+  await page.getByRole("radio", { name: "All keys" }).check();
   expect(await button(page, "Remove n5").boundingBox()).toEqual({ ...place, y: expect.closeTo(place.y, -1) });
   await page.setViewportSize({ width: 1920, height: 1080 });
   await page.evaluate(() => { document.documentElement.style.fontSize = "24px"; });

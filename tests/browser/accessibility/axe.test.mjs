@@ -3,7 +3,8 @@
 import assert from "node:assert/strict";
 import { FAST } from "../helpers/frame-clock.mjs";
 import { journey } from "../helpers/journey.mjs";
-import { answer, ask, back, clean, cleanInBothThemes, conflict, fits, menu, notice, onRing, tool, trafficView } from "../helpers/page.mjs";
+import { answer, ask, back, clean, cleanInBothThemes, conflict, fits, menu, notice, onRing, tool, trafficMode } from "../helpers/page.mjs";
+import { mode } from "../helpers/views.mjs";
 
 const TOOLS = ["Faults and partitions", "Settings", "Log",
   "Checks", "Step and run until", "Find a counterexample",
@@ -20,8 +21,9 @@ async function everywhere(page, look) {
   await look("an answer", ".desk");
   await page.getByRole("tab", { name: "Messages" }).click();
   await look("the message diagram", ".views");
-  await trafficView(page);
-  await look("traffic", ".views");
+  await trafficMode(page);
+  await look("traffic", ".desk");
+  await mode(page, "One key");
   for (const name of TOOLS) {
     await tool(page, name);
     await look(name, ".tool");

@@ -5,7 +5,7 @@ import { throttleFrames } from "../helpers/frame-clock.mjs";
 import { journey } from "../helpers/journey.mjs";
 import { crash, inspectNode, nodeMenu } from "../helpers/nodes.mjs";
 import { activate, choose, leave, mark, openTool, push, reach, stepUntil, type } from "../helpers/keys.mjs";
-import { answer, branches, card, moment, text, trace, trafficView } from "../helpers/page.mjs";
+import { answer, branches, card, moment, text, trace, trafficMode } from "../helpers/page.mjs";
 
 const micros = async (page) => (await moment(page)).micros;
 const ring = (page) => page.getByRole("group", { name: /^The ring/ });
@@ -104,8 +104,7 @@ journey("with the keyboard alone: settings, a load of clients, and a new run fro
   await type(page, "Tokens", "4", { enter: true });
   assert.match(await text(page), new RegExp(["replicas 4", "set r=1", "set w=3", "set detector=phi",
     "set latency=constant-5ms", "set hint-scan-every=300ms", "strategy 1 tokens=4"].join("\\n.*"), "s"));
-  await trafficView(page, (close) => close.press("Enter"));
-  await type(page, "Operations per second", "50");
+  await trafficMode(page, (close) => close.press("Enter"));
   await type(page, "Duration", "2s", { enter: true });
   assert.match(await text(page), /workload clients=2 rate=50 .* length=2s/);
   await openTool(page, "Settings");

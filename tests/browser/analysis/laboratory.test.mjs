@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { hostJourney, journey } from "../helpers/journey.mjs";
-import { answer, ask, back, button, card, clean, fits, notice, seek, text, tool, trace, trafficView } from "../helpers/page.mjs";
+import { answer, ask, back, button, card, clean, fits, notice, seek, text, tool, trace, trafficMode } from "../helpers/page.mjs";
 import { begun, DIST, opened, openTab, serveText } from "../helpers/support.mjs";
 
 // What the same runs show natively.
@@ -384,11 +384,11 @@ journey("an engineer chooses W for the run on the stage", async ({ page }) => {
 });
 
 journey("a load shows how long its requests take", { hash: "#free", frame: 0 }, async ({ page }) => {
-  await trafficView(page);
-  await page.getByLabel("Read fraction").fill("0.5");
+  await trafficMode(page);
   await page.getByLabel("Delete fraction").fill("0.5");
-  await page.getByRole("button", { name: "Start", exact: true }).click();
+  await button(page, "Apply").click();
   await seek(page, 5_000_000);
+  await page.getByRole("radio", { name: "All keys" }).check();
   await page.getByRole("img", { name: /^Histogram of the latency. median/ }).waitFor();
   assert.match(await text(page), /workload .* deletes=0\.5$/m);
   const puts = (await trace(page)).flatMap(({ event }) => event.OperationStarted?.access.Put ?? []);

@@ -116,7 +116,7 @@ journey("an embed that is only watched has the one replay, and no menu", { hash:
   await button(page, "the quorum had been sloppy").waitFor();
   await expect(button(page, "Another setting")).toHaveCount(0);
   await button(page, "the quorum had been sloppy").click();
-  await expect(page.locator(".twin-rings")).toBeVisible();
+  await expect(page.locator(".totals").getByRole("columnheader")).toHaveText(["Strict quorum", "Sloppy quorum"]);
 });
 
 journey("a phone shows one ring, with a switch", PHONE, async ({ page }) => {
@@ -159,9 +159,12 @@ journey("a sloppy quorum says that it needs hinted handoff", FREE, async ({ page
   await expect(page.getByText("A sloppy quorum needs hinted handoff")).toBeVisible();
 });
 
+const columns = (page) => page.getByRole("region", { name: "Totals" }).getByRole("columnheader");
+
 journey("a comparison under traffic has an exit", { hash: "#open=sloppy-against-strict" }, async ({ page }) => {
+  await expect(columns(page)).toHaveCount(2);
   await button(page, "Stop comparing").click();
-  await expect(page.locator(".twin-rings")).toHaveCount(0);
+  await expect(columns(page)).toHaveCount(0);
 });
 
 journey("under traffic, Replay in Settings compares, Present keeps the chart, and continuing replaces the run", FREE, async ({ page }) => {
@@ -169,17 +172,16 @@ journey("under traffic, Replay in Settings compares, Present keeps the chart, an
   await tool(page, "Settings");
   await page.locator("#set-n").fill("5");
   await button(page, "Replay").click();
-  await expect(page.locator(".twin-score h2")).toContainText(["N = 3", "N = 5"]);
-  await expect(page.locator(".twin-score small").first()).toHaveText(/requests? since /);
+  await expect(columns(page)).toHaveText(["N = 3", "N = 5"]);
   await expect(page.getByLabel("Same run with…")).toHaveValue("N = 5");
 
   await page.keyboard.press("p");
   await expect(page.locator("html[data-presenting] .health-chart")).toBeInViewport();
-  await expect(page.locator(".twin-rings")).toBeVisible();
+  await expect(columns(page).last()).toBeInViewport();
   await page.keyboard.press("Escape");
 
   await button(page, "Continue from the replay").click();
-  await expect(page.locator(".twin-rings")).toHaveCount(0);
+  await expect(columns(page)).toHaveCount(0);
   assert.match(await text(page), / n=5 /);
 });
 
@@ -198,25 +200,26 @@ journey("a phone, which compares traffic in its chart, has that exit too", { ...
 
 journey("Why? gives the stage to the run that it explains", { ...FREE, frame: 130 }, async ({ page }) => {
   await compareTraffic(page);
-  await page.locator("button.twin-count.is-failed").first().click();
-  await expect(page.locator(".twin-rings")).toHaveCount(0);
+  await page.locator(".totals-table .is-failed button").first().click();
+  await expect(page.locator(".traffic-stage")).toHaveCount(0);
   await expect(page.locator(".stage-frame")).toHaveCount(1);
   await expect(page.locator(".health-chart")).toHaveCount(0);
   await expect(page.locator(".ring-summary")).toHaveAccessibleName(/It shows only one request: c\d/);
   await page.keyboard.press("Escape");
-  await expect(page.locator(".twin-rings")).toBeVisible();
+  await expect(page.locator(".traffic-stage")).toBeVisible();
 });
 
-journey("while traffic plays, the rings have the counts of the totals", { ...FREE, frame: 130 }, async ({ page }) => {
+journey("while traffic plays, the chart has the counts of the figures", { ...FREE, frame: 130 }, async ({ page }) => {
   await compareTraffic(page);
-  await expect(page.locator(".totals-table .is-failed small")).toHaveCount(1);
+  await expect(page.locator(".totals-table .is-headline .is-failed small")).toHaveCount(1);
   await expect(page.locator(".ring-summary")).not.toHaveAccessibleName(/No key is stored/);
   for (let frame = 0; frame < 10; frame++) {
-    const [rings, totals] = await page.evaluate(async () => {
+    const [chart, totals] = await page.evaluate(async () => {
       await new Promise(requestAnimationFrame);
       const counts = (selector) => [...document.querySelectorAll(selector)].map((cell) => cell.textContent.match(/\d+/)[0]);
-      return [".twin-count.is-failed.is-bad b", ".totals-table .is-failed small"].map(counts);
+      const legend = [...document.querySelectorAll(".health-chart text")].flatMap((it) => it.textContent.match(/^[1-9]\d*(?= failed$)/) ?? []);
+      return [legend, counts(".totals-table .is-headline .is-failed small")];
     });
-    assert.deepEqual(rings, totals);
+    assert.deepEqual(chart, totals);
   }
 });

@@ -22,7 +22,7 @@ until 60s
 `;
 const TRAFFIC = "workload clients=3 rate=100 reads=0.5 keys=20 skew=0";
 const TWELVE = "dynamo 1\nsetup nodes=12 n=3 r=2 w=2 seed=5\n";
-const LIVE = `${TWELVE}at 0s ${TRAFFIC} length=unlimited\n`;
+const LIVE = `${TWELVE}# [step mode=keys view=traffic]\nat 0s ${TRAFFIC} length=unlimited\n`;
 // All of 1,000 keys are written within 8 s, and then read and written in real time while a node is down.
 const KEYS = `dynamo 1
 setup nodes=32 n=3 r=2 w=2 seed=5 anti-entropy=off

@@ -29,7 +29,7 @@ journey("the ring at this moment is a picture, and the run a transcript and a lo
   assert.equal(png.name, "the-write-that-survives.png");
   assert.equal(png.bytes.subarray(1, 4).toString(), "PNG");
   const [width, height] = size(png.bytes);
-  assert.ok(width > 1000 && height > 1000, `${width} by ${height}`);
+  assert.deepEqual([width, height], [1920, 1080]);
   const transcript = await exported(page, "Transcript");
   const committed = new URL("../../transcripts/a-write-survives-a-dead-primary.txt", import.meta.url);
   assert.equal(transcript.bytes.toString(), readFileSync(committed, "utf8"));
@@ -99,18 +99,13 @@ journey("the first screen of the tour is an animation too", { hash: "#chapter=ha
   assert.match((await exported(page, "Animation (SVG)")).bytes.toString(), /Put succeeded/);
 });
 
-journey("a picture has the message diagram below the ring while that is open", async ({ page }) => {
+journey("a picture has the message diagram beside the ring while that is open", async ({ page }) => {
   await seek(page, 140_000);
-  await page.getByRole("button", { name: "Share" }).click();
-  const [width, height] = size((await exported(page, "Image (PNG)")).bytes);
-  await page.keyboard.press("Escape");
   await page.getByRole("tab", { name: "Messages" }).click();
   await page.getByRole("button", { name: "Share" }).click();
   const svg = (await exported(page, "Image (SVG)")).bytes.toString();
-  assert.ok(/<svg y="\d+" [^]*id="line\.n1[^]*>W = 2: n1, n2<[^]*<\/svg>\n<\/svg>/.test(svg));
-  const both = size((await exported(page, "Image (PNG)")).bytes);
-  assert.equal(both[0], width);
-  assert.ok(both[1] > height, `${both[1]} instead of more than ${height}`);
+  assert.ok(/id="node\.n1[^]*<\/svg>\n<svg x="[^]*id="line\.n1[^]*>W = 2: n1, n2</.test(svg));
+  assert.deepEqual(size((await exported(page, "Image (PNG)")).bytes), [1920, 1080]);
   const film = (await exported(page, "Animation (SVG)")).bytes.toString();
   assert.ok(/<g transform="translate\(0 \d+\)">[^]*>W = 2: n1, n2<[^]*"hidden;visible"[^]*id="film-still"/.test(film));
 });

@@ -1,6 +1,7 @@
 // Share builds an embed, and each value of `controls` offers what it says.
 import assert from "node:assert/strict";
 import { POLL } from "../helpers/hosts.mjs";
+import { expect } from "../helpers/expect.mjs";
 import { journey } from "../helpers/journey.mjs";
 import { answer, ask, button, moment, onRing, rested, settled, text, until } from "../helpers/page.mjs";
 import { hosted } from "../helpers/hosted.mjs";
@@ -96,7 +97,7 @@ journey("a lesson is embedded at this step or its first, and keeps its title fro
 journey("with controls=time a reader cannot heal or cut the network", { hash: "?embed#open=two-halves-of-a-cluster" }, async ({ page, url }) => {
   const heal = page.locator('[data-id="stop.cut"]').first();
   for (const name of ["two-halves-of-a-cluster", "sloppy-against-strict"]) {
-    await page.goto(url.replace(/open=.*/, `open=${name}`));
+    await page.goto(url.replace(/open=.*/, `open=${name}&mode=keys`));
     await page.waitForFunction((name) => dynamo.text().toLowerCase().replaceAll(" ", "-").includes(name), name);
     const before = await text(page);
     const [, time, unit] = before.match(/^at ([\d.]+)(m?s) cut/m);
@@ -130,7 +131,7 @@ journey("a run with a caption is embedded for playback, with an invitation to st
   assert.equal(await button(frame, "Watch this run").count() + await button(frame, "Put").count(), 0);
 });
 
-journey("the embed of a comparison has no view that would replace its rings", { hash: "#open=sloppy-against-strict" }, async ({ page }) => {
+journey("the embed of a comparison under traffic has its columns", { hash: "#open=sloppy-against-strict" }, async ({ page }) => {
   await button(page, "Share").click();
-  assert.doesNotMatch(await url(page), /view=/);
+  await expect((await preview(page)).getByRole("region", { name: "Totals" }).getByRole("columnheader")).toHaveCount(2);
 });

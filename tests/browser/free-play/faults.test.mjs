@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { journey } from "../helpers/journey.mjs";
 import { activate } from "../helpers/keys.mjs";
 import { inspectNode, nodeMenu } from "../helpers/nodes.mjs";
-import { button, card, facts, onRing, seek, text, tool, trace, trafficView } from "../helpers/page.mjs";
+import { button, card, facts, onRing, seek, text, tool, trace, trafficMode } from "../helpers/page.mjs";
 
 const FAULTS = "Faults and partitions";
 
@@ -115,15 +115,15 @@ journey("every command can be typed, and what is wrong with it is said", async (
 
 journey("a load of clients fills the run, and a wrong field is named", { frame: 0 }, async ({ page }) => {
   await seek(page, 5_000_000);
-  await trafficView(page);
-  await page.getByLabel("Read fraction").fill("2");
-  await page.getByRole("button", { name: "Start", exact: true }).click();
+  await trafficMode(page);
+  await page.getByLabel("Delete fraction").fill("2");
+  await button(page, "Apply").click();
   await page.getByRole("alert").getByText("Expected a fraction from 0 to 1, such as 0.5.").waitFor();
-  await page.getByLabel("Read fraction").fill("0.8");
+  await page.getByLabel("Delete fraction").fill("0");
   await page.getByLabel("Duration").fill("10s");
-  await page.getByRole("button", { name: "Start", exact: true }).click();
+  await button(page, "Apply").click();
   await page.getByRole("alert").waitFor({ state: "detached" });
-  assert.match(await text(page), /workload clients=2 rate=50 reads=0.8 keys=20 skew=0 length=10s/);
+  assert.match(await text(page), /workload clients=2 rate=50 reads=0.9 keys=20 skew=0 length=10s/);
   await seek(page, 15_500_000);
   const begun = (await trace(page)).filter(({ event }) => event.OperationStarted);
   assert.ok(begun.length > 400, `${begun.length} operations`);

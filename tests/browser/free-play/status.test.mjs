@@ -57,6 +57,7 @@ journey("stopped traffic and a departed node give their room back", LAPTOP, asyn
   await expect(onRing(page, "n5")).toHaveCount(0);
   await page.getByRole("switch", { name: "Traffic" }).click();
   await seek(page, 7_000_000);
+  await mode(page, "All keys");
   await page.getByRole("switch", { name: "Traffic" }).click();
   await expect(page.locator(".health")).toHaveCount(0);
   await seek(page, 6_000_000);

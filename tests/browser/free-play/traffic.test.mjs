@@ -19,6 +19,7 @@ const PHONE = { viewport: { width: 360, height: 740 }, hasTouch: true, isMobile:
 
 const totals = (page) => page.getByRole("region", { name: "Totals" });
 const chart = (page) => page.getByRole("region", { name: "Health" }).getByRole("img");
+const strip = (page) => page.getByRole("group", { name: "Clients and nodes" });
 const period = (page) => totals(page).getByRole("combobox", { name: "Period" });
 const cells = (page, name) => totals(page).getByRole("row", { name: new RegExp(`^${name}`) }).getByRole("cell").allTextContents();
 const cards = async (page) => (await page.locator(".stage .detail").allTextContents()).join(" | ");
@@ -40,22 +41,88 @@ async function select(page, micros, y = 55) {
   await page.mouse.click(axis.x + 10 + (axis.width - 20) * micros / end, area.y + y);
 }
 
-journey("traffic keeps playing through a crash, and shows all keys until one is picked", { frame: 0, hash: "#free" }, async ({ page }) => {
+journey("traffic keeps playing through a crash, in its own mode and in All keys", { frame: 0, hash: "#free" }, async ({ page }) => {
   const traffic = page.getByRole("switch", { name: "Traffic" });
   await traffic.click();
+  await expect(page.getByRole("radio", { name: "Traffic" })).toBeChecked();
   await passes(page, 1);
-  await button(page, "Crash a replica").click();
-  await page.locator(".stage").getByText(/^\d+ of \d+ keys/).first().waitFor();
-  await chart(page).getByText(/^n\d down$/).last().waitFor();
+  await button(strip(page), "Crash n2").click();
+  await chart(page).getByText("n2 down").last().waitFor();
+  await strip(page).getByRole("button", { name: /^n2: down/ }).waitFor();
+  await strip(page).getByText(/^\d+ hints?$/).first().waitFor();
   await button(page, "Pause").waitFor();
+  await page.getByRole("radio", { name: "All keys" }).check();
+  await page.locator(".stage").getByText(/^\d+ of \d+ keys/).first().waitFor();
   assert.match(await cards(page), /\d+ keys/);
-  await page.locator(".stage .load").getByText(/\d+ hints?$|^■ \d+$/).first().waitFor();
-  await expect(page.locator(".stage .works")).toHaveCount(0);
   await page.locator('[data-id="stop.key.k2"]').dispatchEvent("click");
+  await page.getByRole("radio", { name: "One key" }).check();
   await page.locator(".stage").getByText("1st replica").waitFor();
   await traffic.click();
-  assert.match(await text(page), /workload .* length=unlimited\n# \[step mode=keys\]\n.* crash n\d\n.* workload off\n/);
+  assert.match(await text(page), /workload .* length=unlimited\n# \[step mode=keys view=traffic\]\n.* crash n2\n.* workload off\n/);
   assert.equal(await traffic.getAttribute("aria-checked"), "false");
+});
+
+journey("a slider applies when it is released, and its field takes a typed value", { hash: "#free&mode=traffic" }, async ({ page }) => {
+  const slider = await page.getByRole("slider", { name: "Requests per second" }).boundingBox();
+  await page.mouse.move(slider.x + slider.width / 2, slider.y + slider.height / 2);
+  await page.mouse.down();
+  await page.mouse.move(slider.x + 1, slider.y + slider.height / 2, { steps: 4 });
+  await expect(page.locator("#load-rate")).toHaveValue("1");
+  assert.doesNotMatch(await text(page), /workload/);
+  await page.mouse.up();
+  await expect(page.getByRole("switch", { name: "Traffic" })).toBeChecked();
+  const reads = page.locator("#load-reads");
+  await reads.fill("120");
+  await reads.press("Enter");
+  await expect(page.getByRole("alert")).toHaveText("Enter a number from 0 to 100%.");
+  await expect(reads).toHaveValue("120");
+  await reads.fill("12.5");
+  await reads.press("Enter");
+  await expect(reads).toHaveValue("12.5%");
+  assert.deepEqual((await text(page)).match(/rate=\S+ reads=\S+/g), ["rate=1 reads=0.9", "rate=1 reads=0.125"]);
+});
+
+journey("a field under More follows the workload again once it is applied", { hash: "#free&mode=traffic" }, async ({ page }) => {
+  await page.locator(".workload summary").click();
+  const clients = page.locator("#load-clients");
+  const usual = await clients.inputValue();
+  await clients.fill("7");
+  await button(page, "Apply").click();
+  assert.match(await text(page), /clients=7/);
+  await open(page, OUTAGE.replace("clients=3", "clients=5"));
+  await page.getByRole("radio", { name: "Traffic" }).check();
+  await seek(page, 1e6);
+  await expect(clients).toHaveValue("5");
+  assert.notEqual(usual, "5");
+});
+
+journey("named data centres are boxes, and the figures say which one fails", { hash: "#free&mode=traffic", viewport: { width: 1280, height: 585 } }, async ({ page, context }) => {
+  await button(page, "New cluster").click();
+  await page.getByRole("radio", { name: "3", exact: true }).check();
+  await page.getByLabel("Name of data centre 2").fill("São Paulo");
+  await button(page, "Start with 9 nodes").click();
+  await expect(page.getByLabel("Name of data centre 2")).toBeFocused();
+  await page.getByLabel("Name of data centre 2").fill("brazil");
+  await page.getByLabel("Delay between us-east and brazil").fill("60");
+  await button(page, "Start with 9 nodes").click();
+  await expect(strip(page).getByText("60 ms", { exact: true })).toBeVisible();
+  await button(page, "Partition").click();
+  await page.getByRole("switch", { name: "Traffic" }).click();
+  await seek(page, 4e6);
+  await totals(page).getByRole("combobox", { name: "Same run with…" }).selectOption("strict quorum, R = 5, W = 5");
+  await expect(totals(page).getByRole("row", { name: /^brazil/ }).first().getByRole("cell")).toHaveText(["none", /^100% /]);
+  await expect(page.locator(".caption")).toContainText("failed, all from brazil");
+  await expect(page.locator(".twin-rings, .stage-frame")).toHaveCount(0);
+  await clean(page);
+
+  await context.grantPermissions(["clipboard-read", "clipboard-write"]);
+  await button(page, "Copy").click();
+  await page.getByText("The slide is copied.").waitFor();
+  const size = await page.evaluate(async () => {
+    const { width, height } = await createImageBitmap(await (await navigator.clipboard.read())[0].getType("image/png"));
+    return [width, height];
+  });
+  assert.deepEqual(size, [1920, 1080]);
 });
 
 journey("a frame under traffic restyles only a small part of the page", { hash: "#free" }, async ({ page, context }) => {
@@ -77,7 +144,7 @@ journey("the same run with a strict quorum shows what each mode costs", { hash: 
   await totals(page).getByRole("combobox", { name: "Same run with…" }).selectOption("strict quorum");
   await totals(page).getByRole("columnheader", { name: "strict quorum" }).waitFor();
   assert.match((await cells(page, "Stale reads")).join(), /^[78](\.\d)?\s?% \(\d+ of \d+\),none$/);
-  assert.match((await cells(page, "Failed requests")).join(), /,12\s?% \(\d+ of \d+\)$/);
+  assert.match((await cells(page, "Failed requests")).join(), /,12\s?% \(\d+ of 1,\d+\)$/);
   await button(page, "More about the chart").click();
   await totals(page).getByText("partition from 10 s to 15 s").waitFor();
   await clean(page);
@@ -114,7 +181,7 @@ journey("a fault's band counts its duration, and then the whole run", { hash: "#
 journey("the chart exports as SVG and as CSV with the same totals", { hash: "#free" }, async ({ page }) => {
   await open(page, OUTAGE);
   await period(page).selectOption("In the whole run");
-  assert.deepEqual((await totals(page).getByRole("rowheader").allTextContents()).slice(0, 3), ["Failed requests", "Stale reads", "Lost writes"]);
+  await expect(totals(page).locator(".is-headline > th")).toContainText(["Failed requests", "Stale reads", "Lost writes"]);
   assert.equal(await button(page, "Save CSV").count(), 0);
   await button(page, "More about the chart").click();
   const save = async (name) => {
@@ -123,7 +190,7 @@ journey("the chart exports as SVG and as CSV with the same totals", { hash: "#fr
   };
   const rows = (await save("Save CSV")).trim().split("\n").slice(1).map((line) => line.split(","));
   const requests = rows.flatMap((row) => row.slice(2, 5)).reduce((sum, count) => sum + Number(count), 0);
-  assert.deepEqual(await cells(page, "Requests"), [String(requests)]);
+  await totals(page).getByText(new RegExp(`^${requests.toLocaleString("en").replace(",", ",?")} requests in all`)).waitFor();
   const svg = await save("Save SVG");
   const errors = await page.evaluate((svg) => new DOMParser().parseFromString(svg, "image/svg+xml").querySelectorAll("parsererror").length, svg);
   assert.ok(errors === 0 && svg.includes(">partition</text>") && !/(fill|stroke)=""/.test(svg), svg);

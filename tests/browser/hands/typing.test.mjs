@@ -6,7 +6,7 @@ import { checking } from "../helpers/checking.mjs";
 import { expect } from "../helpers/expect.mjs";
 import { holdFrames, playFor } from "../helpers/frame-clock.mjs";
 import { journey } from "../helpers/journey.mjs";
-import { ask, button, go, moment, rested, tool, trafficView } from "../helpers/page.mjs";
+import { ask, button, go, moment, rested, tool, trafficMode } from "../helpers/page.mjs";
 import { solveClocks } from "../helpers/problems.mjs";
 import { field, row } from "../helpers/step-list.mjs";
 import { mode, openAt, perform, rendered, view } from "../helpers/views.mjs";
@@ -36,18 +36,23 @@ const UNDER_TRAFFIC = [
   { file: "request/target.rs", selector: "#put-key" },
   { file: "request/fields.rs", selector: "#put-value" },
   { file: "request/options.rs", selector: ".write input[inputmode=numeric]", open: (page) => page.getByText("More options").click() },
-  { file: "views/traffic/form.rs", selector: "#load-rate", open: trafficView },
   { file: "views/versions/typed.rs", selector: ".typed-clocks input", open: (page) => view(page, "Versions").then(() => unfold(page)) },
   { file: "faults/commands.rs", selector: "#any-command-rest", open: inTool("Faults and partitions") },
   { file: "faults/link.rs", selector: "#link-latency" },
   { file: "settings/row.rs", selector: "#set-w", open: inTool("Settings") },
   { file: "settings.rs", selector: "#settings-search" },
   { file: "risks/search.rs", selector: "#search-bound", open: inTool("What can go wrong?") },
+  { file: "cluster/modes/workload/more.rs", selector: "#load-clients", open: trafficMode },
+  { file: "cluster/modes/workload/slider.rs", selector: "#load-rate" },
   { file: "editor.rs", selector: "#run-text-area", open: (page) => tool(page, "Script") },
 ];
 
 const AT_REST = [
-  { file: "merge/conflict.rs", selector: "#side-2", open: (page) => button(page, "Create a conflict").click() },
+  {
+    file: "cluster/data_centres.rs", selector: "#centre-name-1",
+    open: (page) => button(page, "New cluster").click().then(() => page.getByRole("radio", { name: "2", exact: true }).check()),
+  },
+  { file: "merge/conflict.rs", selector: "#side-2", open: (page) => page.keyboard.press("Escape").then(() => button(page, "Create a conflict").click()) },
   { file: "merge/cards.rs", selector: "#merge-text", open: (page) => page.keyboard.press("Escape").then(() => merge(page, "milk")).then(() => button(page, "Edit as text").click()) },
   { file: "merge/cells.rs", selector: ".merge-field > textarea", open: (page) => merge(page, '{"name": "Ada"}') },
   {

@@ -30,7 +30,7 @@ function focusProblem(mayBeScrolledAway) {
   if (mayBeScrolledAway) return "";
   // A label draws its hidden input, and the stage draws its tab stops in other layers.
   const drawn = it.closest("label") ?? it;
-  const owner = it.matches(".ring-summary, .stage-field *") ? it.closest(".stage-room").querySelector(".twin-rings, .stage-frame") : drawn;
+  const owner = it.matches(".ring-summary, .stage-field *") ? it.closest(".stage-room").querySelector(".twin-rings, .stage-frame, .traffic-stage") : drawn;
   const shares = [0.03, 0.25, 0.5, 0.75, 0.97];
   const isSeen = [...drawn.getClientRects()].some(({ x, y, width, height }) => shares.some((across) => shares.some((down) =>
     owner.contains(document.elementFromPoint(x + across * width, y + down * height)))));

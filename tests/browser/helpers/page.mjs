@@ -52,12 +52,14 @@ export async function example(page, title, press = (control) => control.click())
   await press(fold.getByRole("link", { name: title, exact: true }));
 }
 
-// Opens the Traffic view, which has the form for a workload.
-export async function trafficView(page, press = (control) => control.click()) {
+// Opens the Traffic mode, which has the controls of a workload. `press` also unfolds their More.
+export async function trafficMode(page, press = (control) => control.click()) {
   const close = button(page.locator(".tool-head"), "Close");
   if (await close.count() > 0) await press(close);
-  await page.getByRole("tab", { selected: true }).press("End");
-  await page.getByRole("tabpanel", { name: "Traffic" }).waitFor();
+  const menu = page.locator("#mode-menu");
+  if (await menu.isVisible()) await menu.selectOption("Traffic");
+  else await page.getByRole("radio", { name: "Traffic" }).press("Space");
+  await press(page.locator(".workload summary"));
 }
 
 // Opens Settings with all of its sections.

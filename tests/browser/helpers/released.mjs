@@ -63,9 +63,9 @@ export const hasFile = (page, file) => eventually(async () => assert.equal(conte
 const MODES = { key: "One key", keys: "All keys", gossip: "Gossip" };
 export const hasMode = (page, mode) => expect(page.locator(".modes label:has(:checked)")).toHaveText(MODES[mode]);
 // In free play, Merkle is a mode and has no tab.
-export const hasView = (page, view) => view === "merkle"
-  ? expect(page.locator(".views .trees")).toBeAttached()
-  : expect(page.locator(`#tab-${view}`)).toHaveAttribute("aria-selected", "true");
+// Merkle is a mode, and so is Traffic with all keys.
+const PICTURES = { merkle: ".views .trees", traffic: '.traffic-stage, #tab-traffic[aria-selected="true"]' };
+export const hasView = (page, view) => expect(page.locator(PICTURES[view] ?? `#tab-${view}[aria-selected="true"]`)).toBeAttached();
 export const hasNoError = async (page) => assert.deepEqual(await page.locator(".notice.is-error").allTextContents(), []);
 
 // This run also exists as links, stored tabs and an iframe line.
@@ -83,7 +83,7 @@ export async function hasCaptions(page) {
 export async function comparesOutage(page) {
   const totals = page.getByRole("region", { name: "Totals" });
   await expect(totals.getByRole("combobox", { name: "Period" })).toHaveValue("fault-1");
-  await expect(totals.getByRole("columnheader", { name: "R = 5, W = 5, strict quorum" })).toBeVisible();
+  await expect(totals.getByRole("columnheader", { name: "strict quorum, R = 5, W = 5" })).toBeVisible();
   await expect(totals.getByRole("row", { name: /^Failed requests/ }).getByRole("cell")).toHaveText(["none", /1 of 90/]);
 }
 

@@ -2,7 +2,7 @@
 // page as it opens. `hash` is what the address has behind it.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { conflict, menu, seek, tool, trafficView } from "./page.mjs";
+import { conflict, menu, seek, tool, trafficMode } from "./page.mjs";
 import { mode, view } from "./views.mjs";
 
 const open = (page, text) => page.evaluate((text) => dynamo.open(text), text);
@@ -79,7 +79,7 @@ export const SCENES = {
   "faults": (page) => tool(page, "Faults and partitions"),
   "settings": (page) => tool(page, "Settings"),
   "stepping": (page) => tool(page, "Step and run until"),
-  "load": (page) => trafficView(page),
+  "load": (page) => trafficMode(page),
   "counterexample": (page) => tool(page, "Find a counterexample"),
   "laboratory": async (page) => {
     await tool(page, "Laboratory");

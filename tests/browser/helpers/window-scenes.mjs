@@ -44,7 +44,7 @@ async function freePlay(page, look) {
   await more(page);
   await page.getByRole("switch", { name: "Traffic" }).click();
   await seek(page, 8_000_000);
-  await look("traffic", ".quick-faults button, .is-column [type=submit]");
+  await look("traffic", ".quick-faults button, .is-column .slider input");
 }
 
 async function merge(page, look) {
@@ -89,7 +89,7 @@ async function views(page, look) {
   await go(page, "open=merkle-repair", ".trees");
   await seek(page, END);
   await look("a Merkle search");
-  await go(page, "open=sloppy-against-strict", ".twin-rings");
+  await go(page, "open=sloppy-against-strict", ".traffic-stage");
   await seek(page, END);
   await look("a comparison");
 }

@@ -1,6 +1,7 @@
 // The story of the tour, and the comparison of sloppy and strict quorums.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
+import { expect } from "../helpers/expect.mjs";
 import { FAST } from "../helpers/frame-clock.mjs";
 import { journey } from "../helpers/journey.mjs";
 import { clean, facts, fits, rested, text } from "../helpers/page.mjs";
@@ -60,16 +61,13 @@ journey("the documented line embeds both quorums with their counts", FREE, async
   const { context, page, problems } = await openTab(browser, [origin, host.origin], { viewport: { width: 800, height: 600 } });
   try {
     await page.goto(host.origin);
-    const sides = page.frameLocator("iframe").locator(".twin-side");
-    await sides.first().waitFor();
-    await page.frames()[1].evaluate(() => dynamo.seek(14_000_000));
-    await sides.nth(0).getByText(/^sloppy quorum/).waitFor();
-    await sides.nth(0).getByText(/^\d{3} stale reads$/).waitFor();
-    await sides.nth(1).getByText(/^strict quorum/).waitFor();
-    await sides.nth(1).getByText(/^\d{3} failed$/).waitFor();
-    await sides.nth(1).getByText(/^0 stale reads$/).waitFor();
-    const [left, right] = await Promise.all([0, 1].map((side) => sides.nth(side).locator(".stage-frame").boundingBox()));
-    assert.ok(left.y === right.y && left.x + left.width <= right.x && left.height >= 280);
+    const figures = page.frameLocator("iframe").getByRole("region", { name: "Totals" });
+    const cells = (name) => figures.getByRole("row", { name }).getByRole("cell");
+    await expect(figures.getByRole("columnheader")).toHaveText(["Sloppy quorum", "Strict quorum"]);
+    await expect(cells(/^Stale reads/)).toHaveText([/\(\d{3} of \d+\)$/, "none"]);
+    await expect(cells(/^Failed requests/).last()).toHaveText(/\(\d{3} of \d+\)$/);
+    const chart = await page.frameLocator("iframe").locator(".health-chart").boundingBox();
+    assert.ok(chart.height >= 200, `${chart.height} px`);
     assert.deepEqual(problems, []);
   } finally {
     await context.close();

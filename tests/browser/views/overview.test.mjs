@@ -127,7 +127,9 @@ journey("every mode, view and chapter can be chosen by a link, and exports show 
     ["free&mode=Keys", "All keys", "Load"],
     ["free&view=gossip", "Gossip", "Gossip"],
     ["free&mode=keys&view=merkle", "Merkle"],
-    ["open=merkle-repair&view=traffic", "One key", "Traffic"],
+    ["open=merkle-repair&view=traffic", "One key", "Latency"],
+    ["free&mode=keys&view=traffic", "Traffic"],
+    ["free&mode=traffic", "Traffic"],
   ]) {
     await visit(`#${fragment}`);
     await isIn(page, name);
@@ -140,7 +142,7 @@ journey("every mode, view and chapter can be chosen by a link, and exports show 
   await visit(await page.locator("#share-link").inputValue());
   await isIn(page, "Gossip");
   await visit("#free&mode=all");
-  await notice(page).getByText(/“all”.*key, keys, merkle, gossip/).waitFor();
+  await notice(page).getByText(/“all”.*key, keys, traffic, merkle, gossip/).waitFor();
   await visit("?embed#open=a-newcomer-moves-in&t=6s");
   await stage(page).getByText("33% moved").waitFor();
   assert.match(await page.evaluate(() => dynamo.picture()), /33% moved/);

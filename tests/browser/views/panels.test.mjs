@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { expect } from "../helpers/expect.mjs";
 import { FAST } from "../helpers/frame-clock.mjs";
 import { journey } from "../helpers/journey.mjs";
-import { answer, back, button, card, go, menu, newCluster, onRing, seek, text, tool, trafficView } from "../helpers/page.mjs";
+import { answer, back, button, card, go, menu, newCluster, onRing, seek, text, tool } from "../helpers/page.mjs";
 import { FREE, mode, openAt, perform, view } from "../helpers/views.mjs";
 
 const LAPTOP = { ...FREE, frame: FAST, viewport: { width: 1280, height: 585 } };
@@ -17,22 +17,17 @@ async function hasFullHeight(page, panel) {
 
 journey("an inspector has the whole column, and what was typed beneath it survives", LAPTOP, async ({ page }) => {
   const ways = [() => back(page).click(), () => page.keyboard.press("Escape"), () => page.locator(".stage-field").click({ position: { x: 4, y: 200 } })];
-  for (const [open, label] of [[() => trafficView(page), "Operations per second"], [() => tool(page, "Settings"), "Nodes"]]) {
-    await open();
-    const field = page.getByLabel(label, { exact: true });
-    await field.fill("7");
-    for (const close of ways) {
-      await onRing(page, "n1").press("Enter");
-      await hasFullHeight(page, card(page));
-      await expect(field).toBeHidden();
-      await close();
-      await expect(field).toBeVisible();
-      await expect(field).toHaveValue("7");
-    }
+  await tool(page, "Settings");
+  const field = page.getByLabel("Nodes", { exact: true });
+  await field.fill("7");
+  for (const close of ways) {
+    await onRing(page, "n1").press("Enter");
+    await hasFullHeight(page, card(page));
+    await expect(field).toBeHidden();
+    await close();
+    await expect(field).toBeVisible();
+    await expect(field).toHaveValue("7");
   }
-  await trafficView(page);
-  await button(page, "Start").click();
-  assert.match(await text(page), /workload .*rate=7 /);
 });
 
 journey("Why? keeps the diagram, and a selection keeps the log and Gossip", LAPTOP, async ({ page }) => {
@@ -60,16 +55,16 @@ journey("under failing traffic, the view has the whole column and its percentile
   await openAt(page, "setup nodes=5 w=3 mode=strict\nat 0s crash n3\nat 0s workload rate=50 length=4s\nuntil 5s", 0);
   await seek(page, 3_000_000);
   await hasFullHeight(page, page.locator(".views"));
-  await expect(page.getByRole("table", { name: "Latency" })).toBeInViewport({ ratio: 1 });
-  await page.getByRole("row", { name: /^Writes .* slowest [\d.]+\s?%$/ }).waitFor();
+  await expect(page.getByRole("row", { name: /^Read latency .*≤/ })).toBeAttached();
+  await expect(page.getByRole("row", { name: /^Failed requests .*%/ })).toBeInViewport({ ratio: 1 });
   assert.ok(await page.locator("#view").evaluate((it) => it.scrollWidth <= it.clientWidth));
   await page.getByRole("button", { name: /requests\/s/ }).click();
-  await expect(page.getByLabel("Operations per second")).toBeInViewport();
+  await expect(page.getByRole("slider", { name: "Requests per second" })).toBeInViewport();
 });
 
 journey("on a phone, Menu leads to the views, and a panel can take the window", PHONE, async ({ page }) => {
   await perform(page, "Put");
-  for (const name of ["Versions", "Messages", "Replicas", "Traffic"]) {
+  for (const name of ["Versions", "Messages", "Replicas"]) {
     await menu(page).tap();
     await button(page, name).tap();
     await page.getByRole("tabpanel", { name }).waitFor();
@@ -97,8 +92,9 @@ journey("every mode reaches the risks, and a lesson only their search", LAPTOP, 
   await expect(page.locator(".risk")).toHaveCount(0);
 });
 
-journey("an embed with all controls reaches Settings and the form for traffic", { ...LAPTOP, hash: "?embed#free" }, async ({ page }) => {
-  for (const name of ["More", "Tools", "Settings", "‹ Tools", "Traffic", "Start"]) await button(page, name).click();
+journey("an embed with all controls reaches Settings and the sliders of traffic", { ...LAPTOP, hash: "?embed#free" }, async ({ page }) => {
+  for (const name of ["More", "Tools", "Settings", "‹ Tools", "Traffic", "More"]) await button(page, name).click();
+  await page.getByRole("slider", { name: "Keys" }).press("ArrowRight");
   assert.match(await text(page), /workload/);
 });
 

@@ -146,7 +146,7 @@ journey("a link, an embed, a lesson step and the keyboard select a view", { hash
   };
   assert.equal(await selected(page), "Versions");
   await page.getByRole("tab", { name: "Versions" }).press("ArrowLeft");
-  assert.equal(await selected(page), "Traffic");
+  assert.equal(await selected(page), "Latency");
   await mode(page, "Merkle");
   await button(page, "Share").click();
   const link = await page.locator("#share-link").inputValue();

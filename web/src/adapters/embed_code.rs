@@ -73,6 +73,7 @@ impl Options {
         let default: &[Control] = match self.topic() {
             Topic::OneKey => &[Control::Put, Control::Get, Control::Crash],
             Topic::AllKeys => &[Control::Tokens],
+            Topic::Traffic => &[Control::Traffic, Control::Crash, Control::Partition],
             Topic::Merkle => &[Control::Merkle],
             Topic::Gossip => &[Control::AddNode],
         };
@@ -174,8 +175,8 @@ impl Embedding {
     pub(crate) fn view(&self, options: &Options) -> Option<(Tab, bool)> {
         let mut visible = self.visible?;
         let topic = options.topic();
-        // The tree is that mode's picture.
-        if topic == Topic::Merkle {
+        // The view of such a mode is its picture.
+        if topic.view().is_some() {
             return None;
         }
         if options.mode != self.defaults.mode {

@@ -16,13 +16,12 @@ use dynamo_session::shown::ring_data::{Magnifier, RingData};
 use dynamo_session::shown::{cover, export};
 use dynamo_sim::shiviz;
 use dynamo_sim::sliced::Slicer;
-use wasm_bindgen::prelude::*;
-use web_sys::{Blob, CanvasRenderingContext2d, HtmlCanvasElement, HtmlImageElement};
+use wasm_bindgen_futures::spawn_local;
 
 use crate::adapters::animation::Draw;
 use crate::adapters::blob_writer::BlobWriter;
 use crate::adapters::standalone::written_out;
-use crate::adapters::{animation, files};
+use crate::adapters::{animation, files, slides};
 use crate::platform::frame::text_option;
 use crate::platform::location::is_embedded;
 use crate::platform::stage_room;
@@ -31,15 +30,12 @@ use crate::words::NOT_SAVED;
 
 const NOT_DRAWN: &str = "The browser could not render the PNG: export the SVG instead.";
 
-/// Dots of a PNG for a unit of the stage.
-const FINENESS: f64 = 2.0;
-
 /// What can be taken along beside the run itself.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Export {
-    /// The stage as an SVG file.
+    /// The slide as an SVG file.
     Svg,
-    /// The stage as a PNG file.
+    /// The slide as a PNG file.
     Png,
     /// What an embed shows until it plays, as an SVG file.
     Poster,
@@ -83,10 +79,10 @@ pub(crate) async fn take_along(
     let mut text = BlobWriter::default();
     let (ending, written) = match what {
         Export::Png => {
-            let svg = picture(session, diagram, slicer).await;
-            return png(&svg, svg::height_above(diagram), session.clone(), dispatch.clone());
+            let svg = slides::svg(session, diagram, slicer).await;
+            return save_png(svg, session.clone(), dispatch.clone());
         }
-        Export::Svg => ("svg", text.write_str(&picture(session, diagram, slicer).await)),
+        Export::Svg => ("svg", text.write_str(&slides::svg(session, diagram, slicer).await)),
         Export::Poster => ("poster.svg", text.write_str(&poster(session, diagrams, slicer).await)),
         Export::Animation => {
             let film = animation::with_view(session, None, view.map(|it| &*it.draw), slicer).await;
@@ -177,42 +173,12 @@ fn pair(session: &Session) -> Option<String> {
     ))
 }
 
-/// The stage in dots: the browser draws the file and hands the dots back.
-fn png(svg: &str, height: f64, session: Session, dispatch: Dispatch) {
-    let failed = {
-        let dispatch = dispatch.clone();
-        move || dispatch.dispatch(Action::Fail(NOT_DRAWN.to_string()))
-    };
-    let Ok(image) = HtmlImageElement::new() else { return failed() };
-    let source = js_sys::encode_uri_component(svg);
-    let drawn = {
-        let (image, failed) = (image.clone(), failed.clone());
-        Closure::once_into_js(move || {
-            if draw(&image, height, session, dispatch).is_none() {
-                failed();
-            }
-        })
-    };
-    image.set_onload(Some(drawn.unchecked_ref()));
-    image.set_onerror(Some(Closure::once_into_js(failed).unchecked_ref()));
-    image.set_src(&format!("data:image/svg+xml;charset=utf-8,{source}"));
-}
-
-fn draw(image: &HtmlImageElement, height: f64, session: Session, dispatch: Dispatch) -> Option<()> {
-    let document = web_sys::window()?.document()?;
-    let canvas: HtmlCanvasElement = document.create_element("canvas").ok()?.unchecked_into();
-    let (width, height) = (WIDTH * FINENESS, height * FINENESS);
-    canvas.set_width(width as u32);
-    canvas.set_height(height as u32);
-    let context: CanvasRenderingContext2d = canvas.get_context("2d").ok()??.unchecked_into();
-    context
-        .draw_image_with_html_image_element_and_dw_and_dh(image, 0.0, 0.0, width, height)
-        .ok()?;
-    let taken = Closure::once_into_js(move |content: Option<Blob>| {
-        dispatch.dispatch(match content {
-            Some(content) => files::export(&session, "png", &content),
-            None => Action::Fail(NOT_DRAWN.to_string()),
+/// Saves the PNG of a slide once the browser has drawn it.
+fn save_png(svg: String, session: Session, dispatch: Dispatch) {
+    spawn_local(async move {
+        dispatch.dispatch(match slides::png(&svg).await {
+            Ok(content) => files::export(&session, "png", &content),
+            Err(_) => Action::Fail(NOT_DRAWN.to_string()),
         });
     });
-    canvas.to_blob(taken.unchecked_ref()).ok()
 }

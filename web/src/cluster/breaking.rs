@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use dynamo_analysis::condition::has_departed;
-use dynamo_analysis::overview::Tab;
 use dynamo_core::Key;
 use dynamo_session::commands::offers;
 use dynamo_session::commands::presets::Preset;
@@ -13,16 +12,13 @@ use dynamo_session::shown::Shown;
 use dynamo_session::status::ClusterStatus;
 use dynamo_sim::script::Workload;
 use dynamo_sim::{Command, english};
-use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
 use super::new_cluster::NewCluster;
 use super::offer::{Offer, Press};
 use super::{ClusterProps, Part, group};
 use crate::cluster::bar::FaultButton;
-use crate::kit::hooks::{find, focus_first};
 use crate::kit::lock::for_command;
-use crate::kit::pane::reveal_start;
 use crate::kit::tag;
 use crate::state::store::Dispatch;
 use crate::status::{Place, StatusPanel};
@@ -34,6 +30,8 @@ pub(crate) struct Breaking {
     status: Option<Rc<ClusterStatus>>,
     traffic: Traffic,
     can_reset: bool,
+    /// Whether the sliders of Traffic state the rate.
+    has_sliders: bool,
 }
 
 impl Breaking {
@@ -74,6 +72,7 @@ impl Breaking {
             status: shown.status.clone(),
             traffic: Traffic::of(shown),
             can_reset: *can_reset,
+            has_sliders: *topic == Topic::Traffic,
         }
     }
 
@@ -84,7 +83,11 @@ impl Breaking {
     pub(crate) fn html(&self, dispatch: &Dispatch) -> Html {
         let reset = html! { if self.can_reset { <NewCluster /> } };
         // Beside the heading it takes no room from the buttons.
-        let rate = self.traffic.running.map(|traffic| self.rate(traffic, dispatch));
+        let rate = self
+            .traffic
+            .running
+            .filter(|_| !self.has_sliders)
+            .map(|traffic| self.rate(traffic, dispatch));
         let body = html! {
             <>
                 <div class="cluster-actions">
@@ -97,19 +100,14 @@ impl Breaking {
         group("Break it", html! { <>{ rate }{ reset }</> }, body)
     }
 
-    /// The rate of the running traffic. In free play it leads to the form that changes it.
+    /// The rate of the running traffic. In free play it leads to the sliders that change it.
     fn rate(&self, traffic: Workload, dispatch: &Dispatch) -> Html {
         let whole =
             format!("{} requests/s, {}", traffic.rate, english::counted(traffic.keys, "key"));
         if !self.can_reset {
             return tag::hint(whole);
         }
-        let dispatch = dispatch.clone();
-        let onclick = move |_| {
-            dispatch.dispatch(Select::WholeView(Tab::Traffic));
-            // After the view has been rendered.
-            Timeout::new(0, show_traffic_form).forget();
-        };
+        let onclick = dispatch.callback::<MouseEvent>(Select::Topic(Topic::Traffic));
         html! {
             <button type="button" class="link" aria-label={whole} title="Change the traffic" {onclick}>{ traffic.rate }{ " requests/s" }</button>
         }
@@ -162,9 +160,4 @@ impl Traffic {
             <button type="button" class="button" role="switch" aria-checked={is_on.to_string()} title="Steady gets and puts" {onclick}>{ "Traffic" }</button>
         })
     }
-}
-
-fn show_traffic_form() {
-    find(".traffic-form").inspect(reveal_start);
-    focus_first("#traffic-form");
 }

@@ -82,6 +82,7 @@ pub(super) fn DataCentresForm(&DataCentresFormProps { count }: &DataCentresFormP
         match setup {
             Ok(setup) => {
                 dispatch.close_dialog();
+                dispatch.send(DraftChange::CountDataCentres(None));
                 dispatch.dispatch(Navigate::NewDataCentres(Box::new(setup)));
             }
             Err((field, _)) => {

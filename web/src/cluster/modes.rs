@@ -3,6 +3,7 @@
 pub(crate) mod members;
 pub(crate) mod merkle;
 pub(crate) mod ring;
+mod workload;
 
 use dynamo_session::selection::topic::Topic;
 use dynamo_session::session::Select;
@@ -24,7 +25,7 @@ pub(crate) struct ModesProps {
     pub is_menu: bool,
 }
 
-/// The switch between One key, All keys, Merkle and Gossip.
+/// The switch between One key, All keys, Traffic, Merkle and Gossip.
 #[component]
 pub(crate) fn Modes(ModesProps { topic, is_menu }: &ModesProps) -> Html {
     let dispatch = use_dispatch();
@@ -124,6 +125,17 @@ pub(crate) fn ModeControls(ModeProps { shown, topic, place, has_tokens }: &ModeP
                 </>
             };
             ("mode", "Where does each key live?", groups)
+        }
+        // An embed's row has the faults, which are the first experiment under traffic.
+        Topic::Traffic if place == Place::Bar => return Html::default(),
+        Topic::Traffic => {
+            let now = shown.view.moment;
+            let (next, running) = (shown.run.next_traffic(now), shown.run.index().loads.at(now));
+            (
+                "mode",
+                "What do clients experience?",
+                html! { <workload::Sliders {next} {running} /> },
+            )
         }
         Topic::Merkle => (
             "mode is-merkle",

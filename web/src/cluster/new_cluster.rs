@@ -2,6 +2,7 @@
 
 use dynamo_lab::data_centres::new_cluster::MOST_DATA_CENTRES;
 use dynamo_session::session::Navigate;
+use dynamo_session::store::dialog_drafts::DraftChange;
 use dynamo_session::tour::chapter::free_play;
 use yew::prelude::*;
 
@@ -34,14 +35,19 @@ pub(crate) struct NewClusterProps {
 #[component]
 pub(crate) fn NewClusterDialog(NewClusterProps { on_close }: &NewClusterProps) -> Html {
     let dispatch = use_dispatch();
-    let chosen = use_state_eq(|| 1);
+    let redraw = use_force_update();
+    let chosen = dispatch.dialog_drafts().data_centres.unwrap_or(1);
     let segment = |count: u8| {
-        let onchange = chosen.setter().to_callback().reform(move |_: Event| count);
+        let (dispatch, redraw) = (dispatch.clone(), redraw.clone());
+        let onchange = move |_: Event| {
+            dispatch.send(DraftChange::CountDataCentres(Some(count)));
+            redraw.force_update();
+        };
         html! {
-            <label><input type="radio" name="data-centres" checked={count == *chosen} {onchange} />{ count }</label>
+            <label><input type="radio" name="data-centres" checked={count == chosen} {onchange} />{ count }</label>
         }
     };
-    let size = match *chosen {
+    let size = match chosen {
         1 => one_data_centre(&dispatch),
         count => html! { <DataCentresForm {count} /> },
     };

@@ -35,9 +35,8 @@ pub(crate) fn desk(
     let is_free = session.offers().controls;
     let mut totals = totals(shown).filter(|_| !is_wide);
     // In the other modes, their own controls matter more.
-    let is_watched =
-        is_free && session.selection.topic() == Topic::AllKeys && shown.open_chart().is_some();
-    let leading = if is_watched { totals.take() } else { None };
+    let is_watched = shown.topic == Topic::AllKeys && shown.open_chart().is_some();
+    let leading = if is_free && is_watched { totals.take() } else { None };
     let after = html! { <div class="desk-after" data-say="off">{ views }{ totals.unwrap_or_default() }</div> };
     html! {
         <>
@@ -70,9 +69,8 @@ fn controls(
     let is_over = session.playhead().time >= session.document.run.horizon();
     let title = session.document.title().filter(|_| session.document.study().is_none());
     let mut story = title.map(|title| story(shown, &title, is_over, dispatch));
-    // Two rings are there to be watched, so their story comes before the form on a phone, too.
-    let leading =
-        story.take_if(|_| is_wide || shown.comparison.as_ref().is_some_and(|it| it.is_variant));
+    // A comparison is there to be watched, so its story comes before the form on a phone, too.
+    let leading = story.take_if(|_| is_wide || session.document.variant().is_some());
     let topic = session.selection.topic();
     let cluster = |part| {
         let props = ClusterProps { shown: shown.clone(), can_reset: true, part, topic, bar: None };
@@ -80,15 +78,19 @@ fn controls(
     };
     // Under traffic the faults are the main action, so they precede the totals.
     let mut faults = (!is_wide).then(|| cluster(Part::Faults));
-    let totals = totals.map(|it| html! { <>{ faults.take() }{ it }</> });
+    let leading_faults =
+        if totals.is_some() || topic == Topic::Traffic { faults.take() } else { None };
     let body = html! {
         <>
             if is_wide { <Modes {topic} /> }
             // Each keeps its slot, or Yew would mount the form again and lose what was typed.
+            { leading_faults.unwrap_or_default() }
             { leading.unwrap_or_default() }
             { totals.unwrap_or_default() }
             if topic != Topic::OneKey { <ModeControls shown={shown.in_turn()} {topic} /> }
-            <Write key={session.visit()} shown={shown.clone()} form={session.form().clone()} {faults} {is_wide} can_fold={topic != Topic::OneKey} />
+            if topic != Topic::Traffic {
+                <Write key={session.visit()} shown={shown.clone()} form={session.form().clone()} {faults} {is_wide} can_fold={topic != Topic::OneKey} />
+            }
             { story.unwrap_or_default() }
             { cluster(if is_wide { Part::All } else { Part::Rest }) }
             if !is_wide { { after } }

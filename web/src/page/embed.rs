@@ -115,13 +115,14 @@ pub(crate) fn Embed(EmbedProps { session, pictured, shown }: &EmbedProps) -> Htm
         overlays: html! { <>{ dialog(session, shown, dispatch) }{ centre }</> },
         ..Parts::default()
     };
-    shell(&regions, parts, class(surface, layout), node)
+    shell(&regions, parts, class(surface, layout, shown), node)
 }
 
-fn class(surface: Surface, layout: &Layout) -> Classes {
+fn class(surface: Surface, layout: &Layout, shown: &Shown) -> Classes {
     let has_crash = surface.chosen.is_some_and(|chosen| chosen.has(Control::Crash));
     classes!(
         "is-embed",
+        shown.is_traffic().then_some("has-traffic-stage"),
         (!surface.commands).then_some("is-read-only"),
         surface.chosen.map(|_| "is-widget"),
         has_crash.then_some("has-crash"),

@@ -9,8 +9,10 @@ use dynamo_session::shown::ring_data::{Magnifier, RingData};
 use dynamo_session::shown::sides;
 use yew::prelude::*;
 
+use super::traffic::{self, FiguresPlace};
 use crate::platform::stage_room;
 use crate::stage::still;
+use crate::stage::strip::ClusterStrip;
 use crate::state::shown::use_shown;
 use crate::timeline::health::HealthPanel;
 use crate::views::Views;
@@ -30,6 +32,16 @@ pub(crate) struct FigureProps {
 #[component]
 pub(crate) fn Figure(FigureProps { session, caption }: &FigureProps) -> Html {
     let shown = use_shown(session);
+    if shown.is_traffic() {
+        let strip = html! { <ClusterStrip shown={shown.clone()} is_animated=false has_power=false on_pick={Callback::noop()} on_command={Callback::noop()} /> };
+        let picture =
+            traffic::picture(&shown, session.playhead().time, FiguresPlace::OnStage, strip);
+        let caption =
+            caption.clone().or_else(|| shown.report.as_ref().map(|report| report.caption().into()));
+        return html! {
+            <figure class="paper-picture"><div class="paper-traffic" inert=true>{ picture }</div><figcaption>{ caption }</figcaption></figure>
+        };
+    }
     if let Some(beside) = &shown.comparison {
         let rings = sides(&shown, beside).map(|side| {
             let (run, events) =

@@ -78,7 +78,12 @@ pub(crate) fn Page(PageProps { session, shown }: &PageProps) -> Html {
         },
         ..Parts::default()
     };
-    shell(&regions, parts, Classes::new(), NodeRef::default())
+    shell(
+        &regions,
+        parts,
+        classes!(shown.is_traffic().then_some("has-traffic-stage")),
+        NodeRef::default(),
+    )
 }
 
 /// On a phone the user has scrolled down to the views, which then leave the panel. A new mode or run
@@ -101,7 +106,7 @@ fn use_readable_state(session: &Session, shown: &Shown) -> Option<Shown> {
     let is_busy = session.is_fast()
         || session.player.is_playing() && dynamo_scene::stage::is_crowd(&shown.view);
     let readable = use_readable(vec![shown.clone()], is_busy).pop();
-    readable.map(|it| match it.mode == shown.mode {
+    readable.map(|it| match it.topic == shown.topic {
         // The totals must agree with the chart, which changes seldom enough.
         true => Shown { report: shown.report.clone(), ..it },
         false => shown.clone(),

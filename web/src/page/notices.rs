@@ -2,6 +2,7 @@
 
 use dynamo_session::course::results::Results;
 use dynamo_session::notices::{Notice, Unstored};
+use dynamo_session::session::Navigate;
 use dynamo_session::session::{Action, Select, Session};
 use dynamo_session::storage::homework::Keeping;
 use dynamo_session::tool::Tool;
@@ -12,6 +13,7 @@ use crate::adapters::files;
 use crate::kit::tag;
 use crate::platform::storage;
 use crate::state::store::use_dispatch;
+use crate::state::surface::Surface;
 use crate::words::SAVE_AS_A_FILE;
 
 /// How long a notice stays if it reports no failure, in milliseconds.
@@ -59,6 +61,22 @@ pub(crate) fn Notices(props: &NoticesProps) -> Html {
         let onclick = dispatch.callback(Select::Tool(Some(Tool::Work)));
         tag::button("button is-small", Tool::Work.name(), onclick)
     });
+    let session = dispatch.session();
+    let can_restart = is_error
+        && session.is_at_limit()
+        && session.offers().controls
+        && Surface::of(&session).commands;
+    let restart = can_restart.then(|| {
+        let dispatch = dispatch.clone();
+        let onclick = Callback::from(move |_| {
+            let session = dispatch.session();
+            let run = session.document.run.get();
+            let setup = run.view_at(session.playhead()).settings.over(&run.script().setup);
+            drop(run);
+            dispatch.dispatch(Navigate::NewRun(Box::new(setup)));
+        });
+        tag::button("button is-small is-main", "Start again with this cluster", onclick)
+    });
     let class = classes!(
         if is_brief { "aside" } else { "notice" },
         is_error.then_some("is-error"),
@@ -71,6 +89,7 @@ pub(crate) fn Notices(props: &NoticesProps) -> Html {
             if let Some(percent) = percent { <progress max="100" value={percent.to_string()} aria-label="Simulated" /> }
             { save }
             { make_room }
+            { restart }
             if !is_brief {
                 <button type="button" class="button is-small"
                     onclick={dispatch.callback::<MouseEvent>(Action::DismissNotice(number))}>{ if percent.is_some() { "Stop" } else { "Dismiss" } }</button>

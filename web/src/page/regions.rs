@@ -184,7 +184,7 @@ impl Regions {
         match (room, wanted.more) {
             (Room::Presenting, _) => Regions {
                 panel: text,
-                side: views,
+                side: views.or(wanted.has_totals.then_some(Part::Views)),
                 corner: is_message.then_some(Part::Card),
                 ..ring
             },

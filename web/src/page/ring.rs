@@ -8,19 +8,22 @@ use dynamo_analysis::overview::Mode;
 use dynamo_analysis::pick::Pick;
 use dynamo_core::NodeId;
 use dynamo_session::course::study::Study;
+use dynamo_session::selection::topic::Topic;
 use dynamo_session::session::{Action, Branching, Replaying, Select, Session};
 use dynamo_session::shown::{Shown, trees};
 use dynamo_sim::{Command, Time};
 use yew::prelude::*;
 
+use super::traffic::{self, FiguresPlace};
 use crate::kit::anchored::Anchored;
 use crate::kit::hooks::{REDUCED_MOTION, use_media};
 use crate::kit::tag;
 use crate::lesson::problem::figure::use_answered;
 use crate::platform::skip;
-use crate::stage::captions::{Captions, is_withheld};
+use crate::stage::captions::{Captions, is_withheld, traffic_caption};
 use crate::stage::notes::note;
 use crate::stage::pair::Rings;
+use crate::stage::strip::ClusterStrip;
 use crate::stage::summary::summary;
 use crate::stage::{Stage, merge_button};
 use crate::state::store::{Dispatch, use_dispatch};
@@ -46,6 +49,9 @@ pub(crate) struct RingProps {
     /// The power buttons of a ring without other commands.
     #[prop_or_default]
     pub power: Option<Power>,
+    /// Where Traffic has its figures.
+    #[prop_or_default]
+    pub figures: FiguresPlace,
 }
 
 /// Power buttons whose commands take turns with those of an embed's host.
@@ -71,7 +77,8 @@ pub(crate) fn RingArea(props: &RingProps) -> Html {
         session.selection.cutting.then_some("is-cutting"),
         is_counted.then_some("is-counted"),
         has_merge.then_some("has-merge"),
-        shown.open_chart().is_some().then_some("is-brief"),
+        (shown.open_chart().is_some() || shown.is_traffic()).then_some("is-brief"),
+        shown.is_traffic().then_some("is-traffic"),
     );
     html! {
         <section {class} aria-label="Cluster">
@@ -103,7 +110,7 @@ fn use_has_merge() -> bool {
 #[derive(PartialEq)]
 struct Summarized {
     at_rest: Option<Shown>,
-    mode: Mode,
+    topic: Topic,
     steps_over: usize,
     counted_until: Option<Time>,
     is_exercise: bool,
@@ -114,7 +121,7 @@ struct Summarized {
 fn use_entrance(session: &Session, shown: &Shown, is_still: bool) -> Html {
     let summarized = Summarized {
         at_rest: (is_still || !session.player.is_playing()).then(|| shown.clone()),
-        mode: shown.mode,
+        topic: shown.topic,
         steps_over: shown.run.index().steps.over(session.playhead()),
         counted_until: shown.report.as_ref().map(|report| report.shown_timeline().total.end),
         is_exercise: session.document.followed_lesson().is_some_and(Study::is_at_exercise),
@@ -134,6 +141,7 @@ fn captions(session: &Session, shown: &Shown, is_still: bool) -> Html {
     let is_paced = !is_still && session.is_fast() && shown.mode == Mode::Keys;
     let fixed = session.player.fixed_caption().map(String::from);
     let fixed = fixed.or_else(|| trees::caption(session, shown));
+    let fixed = fixed.or_else(|| traffic_caption(shown, session.caption()));
     // An empty caption keeps its room.
     let fixed = if is_withheld(session) { Some(String::new()) } else { fixed };
     html! {
@@ -143,7 +151,6 @@ fn captions(session: &Session, shown: &Shown, is_still: bool) -> Html {
 
 /// The exits of a comparison, or else the offer to give an early crash in its turn.
 fn aside(session: &Session, surface: Surface, dispatch: &Dispatch) -> Html {
-    // A small window compares in the chart alone, so the exit does not belong to the second ring.
     // An explanation has its own exit, and needs the room for its ring.
     if surface.tools && session.document.comparison.is_some() && session.overlays.why().is_none() {
         let stop = dispatch.callback::<MouseEvent>(Branching::Part);
@@ -169,7 +176,7 @@ fn aside(session: &Session, surface: Surface, dispatch: &Dispatch) -> Html {
     Html::default()
 }
 
-/// The ring, or two of them; a press on it selects and acts.
+/// The ring, two of them, or the picture of Traffic; a press on it selects and acts.
 fn ring(props: &RingProps, is_still: bool, dispatch: Dispatch) -> Html {
     let RingProps { session, shown, surface, power, .. } = props;
     // With reduced motion, playback is a series of stills, and each must be complete.
@@ -182,18 +189,26 @@ fn ring(props: &RingProps, is_still: bool, dispatch: Dispatch) -> Html {
     let cutting = session.selection.cutting;
     // An explanation is about one of the runs, and gives it the whole stage.
     if shown.why.is_none()
+        && !shown.is_traffic()
         && let Some(beside) = shown.comparison.clone()
     {
         return html! { <Rings shown={shown.clone()} {beside} {cutting} {on_cutting} {on_pick} {on_command} /> };
     }
+    let has_only_power = power.is_some() || surface.power && !surface.commands;
+    if has_only_power {
+        on_command =
+            power.as_ref().map_or_else(|| only_power(send), |power| power.on_switch.clone());
+    }
+    if shown.is_traffic() {
+        let strip = html! { <ClusterStrip shown={shown.clone()} {is_animated} has_power={surface.power} {on_pick} {on_command} /> };
+        return traffic::picture(shown, session.playhead().time, props.figures, strip);
+    }
     let mut sight = ring_data::sight(session, shown, *surface, is_animated);
-    if let Some(Power { on_switch, waiting }) = power.clone() {
-        on_command = on_switch;
+    if has_only_power {
         sight.has_only_power = true;
-        sight.marked = waiting;
-    } else if surface.power && !surface.commands {
-        on_command = only_power(send);
-        sight.has_only_power = true;
+    }
+    if let Some(power) = power {
+        sight.marked.clone_from(&power.waiting);
     }
     let is_event = session.selection.lit.is_none() && shown.pick.is_none();
     let has_chart = shown.open_chart().is_some();

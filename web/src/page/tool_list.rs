@@ -1,6 +1,7 @@
 //! The list of tools. It repeats nothing that the header shows.
 
 use dynamo_analysis::overview::{Mode, Tab};
+use dynamo_session::selection::topic::Topic;
 use dynamo_session::session::{Select, Touring};
 use dynamo_session::tool::Tool;
 use strum::VariantArray;
@@ -75,12 +76,12 @@ pub(crate) fn ToolList(props: &ToolListProps) -> Html {
     let has_tabs = use_media(WIDE) && !surface.is_embed;
     let is_compared = session.document.comparison.is_some();
     let has_views = session.offers().controls && (!has_tabs || is_compared);
-    let views = Tab::of_free_play(*mode, is_compared).into_iter().map(|view| {
-        tag::button(
-            "button",
-            view.label(),
-            dispatch.callback::<MouseEvent>(Select::WholeView(view)),
-        )
+    let views = Tab::of_free_play(*mode, true, is_compared).into_iter().map(|view| {
+        let select = match view {
+            Tab::Traffic => Select::Topic(Topic::Traffic),
+            _ => Select::WholeView(view),
+        };
+        tag::button("button", view.label(), dispatch.callback::<MouseEvent>(select))
     });
     let on_theme_change = {
         let theme = theme.clone();

@@ -4,6 +4,7 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 use gloo_events::{EventListener, EventListenerOptions};
+use js_sys::{Array, Object, Promise, Reflect};
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{Clipboard, DataTransfer, Event};
@@ -14,6 +15,14 @@ use super::frame::field;
 extern "C" {
     #[wasm_bindgen(catch, js_namespace = document, js_name = execCommand)]
     fn exec_command(name: &str) -> Result<bool, JsValue>;
+
+    type ClipboardItem;
+
+    #[wasm_bindgen(catch, constructor)]
+    fn new(contents: &Object) -> Result<ClipboardItem, JsValue>;
+
+    #[wasm_bindgen(catch, js_namespace = ["navigator", "clipboard"], js_name = write)]
+    fn write_items(items: &Array) -> Result<Promise, JsValue>;
 }
 
 /// Copies a text during a click, and reports whether the browser allowed it.
@@ -27,6 +36,19 @@ pub(crate) fn copy(text: &str, then: impl FnOnce(bool) + 'static) {
     let Ok(clipboard) = clipboard.dyn_into::<Clipboard>() else { return then(false) };
     let promise = clipboard.write_text(text);
     spawn_local(async move { then(JsFuture::from(promise).await.is_ok()) });
+}
+
+/// Copies the PNG that a promise gives, and reports whether the browser allowed it. Safari allows it
+/// only during a click, before the image is ready.
+pub(crate) fn copy_png(image: &Promise, then: impl FnOnce(bool) + 'static) {
+    let contents = Object::new();
+    let written = Reflect::set(&contents, &"image/png".into(), image)
+        .and_then(|_| ClipboardItem::new(&contents))
+        .and_then(|item| write_items(&Array::of1(&item)));
+    match written {
+        Ok(written) => spawn_local(async move { then(JsFuture::from(written).await.is_ok()) }),
+        Err(_) => then(false),
+    }
 }
 
 /// Hands the text to the command's event, so that neither the focus nor the selection changes.

@@ -17,6 +17,7 @@ fn controls_of(topic: Topic) -> &'static [Control] {
         Topic::AllKeys => {
             &[Tokens, AddKeys, AddNode, Weight, N, Put, Get, Crash, Partition, Traffic]
         }
+        Topic::Traffic => &[Traffic, Crash, Partition, N, R, W, Sloppy, AddNode],
         Topic::Merkle => &[Merkle, Put, Get, Crash, Partition],
         Topic::Gossip => &[AddNode, Put, Get, Crash, Partition, Traffic],
     }

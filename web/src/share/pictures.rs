@@ -6,8 +6,8 @@ use dynamo_sim::sliced::{Phase, Task};
 use yew::prelude::*;
 
 use super::ShareProps;
-use crate::adapters::address;
 use crate::adapters::pictures::{EXPORTS, Export, take_along};
+use crate::adapters::{address, slides};
 use crate::kit::slices::use_slices;
 use crate::kit::tag;
 use crate::platform::location::Form;
@@ -59,15 +59,25 @@ pub(super) fn Pictures(PicturesProps { share, has_logs, fragment }: &PicturesPro
             </button>
         }
     };
+    let copy = {
+        let (share, dispatch) = (share.clone(), dispatch.clone());
+        Callback::from(move |_: MouseEvent| {
+            let view = (share.diagram)();
+            // Its notice appears below the picture, which the dialog would cover.
+            share.on_close.emit(());
+            slides::copy(&share.session, view.as_ref().map(|view| &view.picture), &dispatch);
+        })
+    };
     let looks_ahead =
         |what: &Export| matches!(what, Export::Poster | Export::Transcript | Export::ShiViz);
     let offered = EXPORTS.iter().filter(|(what, _)| *has_logs || !looks_ahead(what));
     html! {
         <section>
             { tag::heading(if *has_logs { "Images and logs" } else { "Images and handout" }) }
-            if *has_logs { { tag::hint("An image of the cluster at the current time, a text \
+            if *has_logs { { tag::hint("A 16:9 slide of the stage at the current time, a text \
                 transcript of the run, or an event log with vector clocks for ShiViz.") } }
             <div class="actions">
+                { tag::button("button", "Copy slide", copy) }
                 { for offered.map(button) }
                 if let Some(fragment) = fragment {
                     <a class="button" href={address::with_fragment(Form::Paper, fragment)} target="_blank" rel="noopener">{ "Print all steps" }</a>

@@ -83,6 +83,12 @@ fn sentence(shown: &Shown, held: Option<EventId>) -> Option<String> {
     })
 }
 
+/// The caption of Traffic, which says what has gone wrong, unless an author has written one.
+pub(crate) fn traffic_caption(shown: &Shown, held: Option<EventId>) -> Option<String> {
+    let is_own = shown.is_traffic() && !is_narrated(shown, held);
+    is_own.then(|| shown.report.as_ref().map(|report| report.caption()).unwrap_or_default())
+}
+
 fn is_narrated(shown: &Shown, held: Option<EventId>) -> bool {
     let caption = shown.run.caption_beside(&shown.view, held, shown.focus.as_ref());
     caption.is_some_and(|caption| caption.is_narrated)
@@ -96,9 +102,10 @@ fn Sentence(CaptionsProps { shown, held, fixed, advice, .. }: &CaptionsProps) ->
     let is_free_play = use_dispatch().session().offers().controls;
     // An author's text may be far too long to lie over the picture.
     let is_long_narration = is_long && is_narrated(shown, *held);
+    let is_verdict = shown.is_traffic() && !is_narrated(shown, *held);
     let has_fixed_room = is_free_play && !is_long_narration;
     html! {
-        <p class={classes!("caption", is_long.then_some("is-long"), has_fixed_room.then_some("has-fixed-room"))}>
+        <p class={classes!("caption", is_long.then_some("is-long"), has_fixed_room.then_some("has-fixed-room"), is_verdict.then_some("is-verdict"))}>
             { for caption }
             if let Some(advice) = *advice { <small data-say="notice">{ advice }</small> }
         </p>
@@ -118,6 +125,7 @@ pub(crate) fn narration(session: &Session, shown: &Shown, is_busy: bool) -> Html
             .and_then(|it| run.caption_beside(view, Some(it.record), shown.focus.as_ref()))
             .map(|it| it.text),
         false if let Some(text) = trees::caption(session, shown) => Some(text),
+        false if let Some(text) = traffic_caption(shown, held) => Some(text),
         false if rests || shown.mode != Mode::Key || shown.why.is_some() => sentence(shown, held),
         false => {
             let event = run.row_at(view.moment).filter(|_| session.offers().spoilers);

@@ -21,6 +21,9 @@ pub(crate) fn summary(shown: &Shown) -> String {
     if !view.links.cuts.is_empty() {
         said += &format!(" {}", dynamo_explain::phrases::blocked_links(view));
     }
+    if let Some(report) = shown.report.as_ref().filter(|_| shown.is_traffic()) {
+        return format!("{said} {}", report.summary());
+    }
     let why = shown.why.as_ref();
     let explained = why.and_then(|why| why.drawn_request(view, shown.pick.as_ref()));
     if let Some(request) = explained.and_then(|id| view.requests.get(&id)) {

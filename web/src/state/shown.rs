@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use dynamo_session::selection::step_view::StepView;
+use dynamo_session::selection::topic::Topic;
 use dynamo_session::session::Session;
 use dynamo_session::shown::Shown;
 use dynamo_session::shown::health::Report;
@@ -12,8 +13,6 @@ use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::View;
 use dynamo_sim::history::Cursor;
 use yew::prelude::*;
-
-use crate::kit::hooks::{WIDE, use_media};
 
 /// The props of a panel.
 #[derive(Clone, PartialEq, Properties)]
@@ -51,6 +50,7 @@ pub(crate) fn use_shown(session: &Session) -> Shown {
         view,
         events,
         mode: session.mode(),
+        topic: session.selection.topic(),
         focus: session.selection.focus.clone(),
         pick: session.selection.pick.clone(),
         client: session.selection.client,
@@ -86,7 +86,9 @@ fn use_report(session: &Session, step: &StepView) -> Option<Rc<Report>> {
     let added = use_memo((document.opened, step.traffic.clone(), step.variant.clone()), |_| {
         Report::with_traffic(&document.study()?.lesson.script, step).map(Rc::new)
     });
-    let is_staged = document.activity.staging().is_some();
+    // An explanation leaves Traffic for a while, and the figures that have led to it stay.
+    let has_figures = session.selection.topic() == Topic::Traffic || document.variant().is_some();
+    let is_staged = document.activity.staging().is_some() && !has_figures;
     if added.is_some() || is_staged || (step.hides_health && !session.is_live()) {
         return (*added).clone();
     }
@@ -95,11 +97,9 @@ fn use_report(session: &Session, step: &StepView) -> Option<Rc<Report>> {
     report
 }
 
-/// The second run, if two runs are compared.
+/// The second run, if two branches are compared.
 #[hook]
 fn use_beside(session: &Session, shown: &View, events: usize) -> Option<Rc<SecondRun>> {
-    // On a small screen, a health chart leaves no room for the ring of a variant.
-    let has_room = use_media(WIDE) || session.document.activity.staging().is_some();
     let cache = use_mut_ref(Cache::default);
-    beside(&mut cache.borrow_mut(), session, shown, events, has_room)
+    beside(&mut cache.borrow_mut(), session, shown, events)
 }

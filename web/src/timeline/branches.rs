@@ -20,7 +20,7 @@ pub(crate) fn branches(shown: &Shown, dispatch: &Dispatch) -> Html {
     html! {
         <div class="branches">
             { tag::heading("This run and its branches") }
-            <Tracks tree={shown.tree.clone()} place={shown.place} comparison={shown.comparison.as_ref().filter(|it| !it.is_variant).map(|it| it.place)}
+            <Tracks tree={shown.tree.clone()} place={shown.place} comparison={shown.comparison.as_ref().map(|it| it.place)}
                 now={shown.view.moment.time} end={span(&shown.run, false, shown.view.moment.time)} dispatch={dispatch.clone()} />
             <ul class="plain">
                 { for shown.tree.places().into_iter().map(|(place, depth)| row(shown, dispatch, place, depth)) }

@@ -2,15 +2,12 @@
 
 use std::rc::Rc;
 
-use dynamo_core::Duration;
 use dynamo_lab::health::period::Period;
 use dynamo_session::session::Select;
 use dynamo_session::shown::health::Report;
-use dynamo_sim::Time;
 use yew::prelude::*;
 
 use crate::kit::fields::use_select;
-use crate::kit::text::length;
 use crate::state::store::use_dispatch;
 
 #[derive(PartialEq, Properties)]
@@ -45,10 +42,5 @@ pub(super) fn caption(report: &Report, has_menu: bool) -> String {
         Some(name) if !has_menu => format!(" {name}"),
         _ => String::new(),
     };
-    let time = |time: Time| match time.since(Time::ZERO) {
-        Duration::ZERO => "0 s".into(),
-        elapsed => length(elapsed),
-    };
-    let total = &timeline.total;
-    format!("What clients saw{name}, from {} to {}", time(total.start), time(total.end))
+    format!("What clients saw{name}, {}", report.times())
 }

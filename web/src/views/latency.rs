@@ -26,19 +26,16 @@ const PERCENTILES: [(u64, &str); 3] = [(500, "median"), (990, "p99"), (999, "p99
 #[derive(PartialEq, Properties)]
 pub(crate) struct LatencyProps {
     pub report: Rc<Report>,
-    /// Whether it leaves room for the totals, with one line of text.
-    #[prop_or_default]
-    pub is_brief: bool,
 }
 
 #[component]
-pub(crate) fn Latency(LatencyProps { report, is_brief }: &LatencyProps) -> Html {
+pub(crate) fn Latency(LatencyProps { report }: &LatencyProps) -> Html {
     let node = use_node_ref();
     let (width, _) = use_size(&node);
-    html! { <section ref={node} class="chart-view">{ histogram(report, (width - LEFT).max(100.0), *is_brief) }</section> }
+    html! { <section ref={node} class="chart-view">{ histogram(report, (width - LEFT).max(100.0)) }</section> }
 }
 
-fn histogram(report: &Report, width: f64, is_brief: bool) -> Html {
+fn histogram(report: &Report, width: f64) -> Html {
     let floor = TOP + (width * 0.3).clamp(100.0, 240.0).round();
     let total = &report.shown_timeline().total;
     let Some(slowest) = total.slowest.map(|(latency, _)| latency.as_micros()) else {
@@ -98,12 +95,10 @@ fn histogram(report: &Report, width: f64, is_brief: bool) -> Html {
                 { for items.iter().map(element) }
             </svg>
             <p id={ID}>{ format!("Mean {}, slowest {}.", time(total.mean()), time(slowest as f64)) }</p>
-            if !is_brief {
-                <p class="hint">
-                    { "Bars count requests, on a logarithmic scale." }
-                    if label.len() < PERCENTILES.len() { { " " }{ TOO_FEW_SAMPLES } }
-                </p>
-            }
+            <p class="hint">
+                { "Bars count requests, on a logarithmic scale." }
+                if label.len() < PERCENTILES.len() { { " " }{ TOO_FEW_SAMPLES } }
+            </p>
         </>
     }
 }

@@ -20,7 +20,7 @@ pub enum Tab {
     Gossip,
     /// The keys on each node, and what a membership change moves.
     Load,
-    /// The totals and the latency of a workload.
+    /// The figures and the latency of a workload. Chosen in All keys, it is the Traffic mode.
     Traffic,
 }
 
@@ -49,10 +49,12 @@ impl Tab {
         }
     }
 
-    /// The views of a mode in free play, where Merkle is a mode of its own.
-    pub fn of_free_play(mode: Mode, is_compared: bool) -> Vec<Tab> {
+    /// The views of a mode in free play, where Merkle is a mode of its own. All keys has no figures
+    /// without traffic.
+    pub fn of_free_play(mode: Mode, has_traffic: bool, is_compared: bool) -> Vec<Tab> {
+        let figures = (has_traffic || mode != Mode::Keys).then_some(Tab::Traffic);
         let of_one_run = if is_compared { &[] } else { Tab::of(mode) };
-        of_one_run.iter().copied().filter(|tab| *tab != Tab::Merkle).chain([Tab::Traffic]).collect()
+        of_one_run.iter().copied().filter(|tab| *tab != Tab::Merkle).chain(figures).collect()
     }
 
     /// This view if a mode has it, or else the default one of that mode.

@@ -4,7 +4,7 @@ mod bands;
 mod whole_centres;
 
 use dynamo_core::collections::{Map, Set};
-use dynamo_core::{Duration, NodeId, RequestId, Sibling, Store};
+use dynamo_core::{ClientId, Duration, NodeId, RequestId, Sibling, Store, Zone};
 use dynamo_sim::trace::{EventId, Record, Trace};
 use dynamo_sim::view::requests::{Completed, Requests};
 use dynamo_sim::{Moment, Setup, Time, TraceEvent};
@@ -50,6 +50,15 @@ pub struct Response {
     pub outcome: ClientOutcome,
     /// Whether it is a successful read of a key that had been written. Only these can be stale.
     pub could_be_stale: bool,
+}
+
+/// The writes that were lost in a period.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct LostWrites {
+    /// How many they are.
+    pub count: usize,
+    /// The event that lost the latest. A write that is left on a former member has none.
+    pub latest: Option<EventId>,
 }
 
 /// How far the replicas are from convergence.
@@ -131,9 +140,14 @@ impl Health {
         self.bands.all()
     }
 
-    /// The number of writes that were lost in a period and still are at its end, or that it left
-    /// only on former members.
-    pub fn lost_writes(&self, trace: &Trace, from: Time, until: Time) -> usize {
+    /// The zone of a client, if it has one.
+    pub fn zone_of(&self, client: ClientId) -> Option<&Zone> {
+        self.bands.setup().client_zones.get(&client)
+    }
+
+    /// The writes that were lost in a period and still are at its end, or that it left only on former
+    /// members.
+    pub fn lost_writes(&self, trace: &Trace, from: Time, until: Time) -> LostWrites {
         let records = trace.count_until(Moment::end_of(until));
         let flags = self.audit.flags();
         let flags = &flags[flags.partition_point(|it| it.time < from)..];
@@ -143,7 +157,10 @@ impl Health {
             None => 0,
         };
         let stranded = self.backlog(until).stranded.saturating_sub(stranded_before);
-        flags.iter().filter(is_lost).count() + stranded
+        LostWrites {
+            count: flags.iter().filter(is_lost).count() + stranded,
+            latest: flags.iter().rfind(is_lost).map(|flag| flag.event),
+        }
     }
 
     fn see(&mut self, id: EventId, record: &Record) {

@@ -1,10 +1,11 @@
 //! Keeps the faults of a diagnosis that replays confirm, and drops the others from its events.
 
 use dynamo_analysis::causality::{ChainRole, ChainStep};
-use dynamo_core::Fact;
+use dynamo_core::id::Subject;
+use dynamo_core::{Fact, Key};
 use dynamo_sim::script::Setting;
 use dynamo_sim::sliced::Slicer;
-use dynamo_sim::trace::EventId;
+use dynamo_sim::trace::{EventId, Started};
 use dynamo_sim::{Command, Moment, TraceEvent, reach};
 
 use super::{Cause, Diagnosis, Inquiry, Symptom};
@@ -44,6 +45,11 @@ impl Inquiry<'_> {
 
     pub(super) fn conclude(mut self, mut steps: Vec<ChainStep>) -> Diagnosis {
         steps.retain(|it| it.role == ChainRole::Outcome || !self.is_harmless(self.source(it.id)));
+        let key = steps
+            .last()
+            .and_then(|outcome| self.request_of(outcome.id))
+            .map(|started| &started.key);
+        steps.retain(|step| key.is_none_or(|key| !self.is_other_traffic(step.id, key)));
         let (all, causes) = (&self.known.faults.all, self.confirmed.unwrap_or_default());
         let (mut faults, mut possible) = (Vec::new(), Vec::new());
         for (index, fault) in all.iter().enumerate().filter(|(_, it)| causes.contains(it.origin)) {
@@ -64,6 +70,33 @@ impl Inquiry<'_> {
             }
         }
         Diagnosis { faults, possible, causes: self.causes, steps }
+    }
+
+    /// The request that an event begins or ends, or whose message it sends or loses.
+    fn request_of(&self, id: EventId) -> Option<&Started> {
+        let trace = self.run.trace();
+        let subject = match &trace.get(id)?.event {
+            TraceEvent::OperationStarted(Started { request, .. })
+            | TraceEvent::OperationEnded { request, .. }
+            | TraceEvent::Noted { fact: Fact::Coordinates { request, .. }, .. } => {
+                &Subject::Request(*request)
+            }
+            TraceEvent::MessageSent { name, .. } => &name.subject,
+            TraceEvent::MessageLost { sent, .. } => &trace.message(*sent)?.0.subject,
+            _ => return None,
+        };
+        let Subject::Request(request) = subject else { return None };
+        Some(&self.view.requests.get(request)?.started)
+    }
+
+    /// Whether an event belongs to a workload's request for another key. Whichever came first after a
+    /// fault has raised a suspicion, so it tells nothing that the fault does not.
+    fn is_other_traffic(&self, id: EventId, key: &Key) -> bool {
+        self.request_of(id).is_some_and(|started| {
+            let mut scripted =
+                self.run.script().lines.iter().filter_map(|line| line.command.request());
+            started.key != *key && scripted.all(|request| request != started.request)
+        })
     }
 
     /// The fault that an event is, or that lost its message or raised its suspicion.

@@ -1,18 +1,18 @@
 //! The health chart: fault bands above lanes for requests, latency and convergence.
 
 mod bands;
+mod curves;
 
 use dynamo_explain::phrases::text::instant;
 use dynamo_scene::chart::axes::{Axes, add, rectangle, write};
 use dynamo_scene::chart::{Scale, export};
-use dynamo_scene::shape::{Anchor, Item, Point, Shape, number, place};
-use dynamo_scene::stage::text_width;
+use dynamo_scene::shape::{Anchor, Item, Point, Shape, number};
+use dynamo_scene::stage::{fitted, text_width};
 use dynamo_scene::svg::escaped;
-use dynamo_sim::Time;
 use dynamo_sim::trace::EventId;
+use dynamo_sim::{Time, english};
 
 use super::{Interval, Timeline};
-use crate::picture::time;
 
 const FONT: f64 = 12.0;
 /// The font size at which bold text, which the stage measures, is as wide as this text.
@@ -29,8 +29,16 @@ const AXIS: f64 = 17.0;
 const BAND_ROWS: usize = 2;
 /// The least height of a bar, so that one failure among many requests is visible.
 const LEAST_BAR: f64 = 2.0;
-/// Below this width, both shares fit beside a title only in their short form.
-const NARROW: f64 = 400.0;
+/// The room that the labels of a scale need to the left of the time axis.
+pub const MARGIN: f64 = 50.0;
+/// A lane of this height has a grid line in its middle, too.
+const TALL_LANE: f64 = 64.0;
+/// Below this height, the lanes of two runs take the room of the lane for convergence.
+const CRAMPED_LANE: f64 = 50.0;
+/// The least distance between two labels of the time axis.
+const TICK_DISTANCE: f64 = 70.0;
+/// The classes that give each of two runs its colour.
+const RUN_CLASSES: [&str; 2] = ["first", "second"];
 /// How far from a fault, or from a stale or failed request, a press still selects it.
 const REACH: f64 = 12.0;
 
@@ -44,41 +52,50 @@ pub struct HealthChart<'a> {
     pub width: f64,
     /// The height of a lane without its legend.
     pub lane: f64,
+    /// Whether the scales are labelled in a [`MARGIN`]. Otherwise the titles state them.
+    pub has_margin: bool,
+    /// Whether it has the lane for convergence, which gives way where two runs need the height.
+    pub has_convergence: bool,
 }
-
-/// The class, the name and the values of a curve.
-type Curve = (&'static str, &'static str, fn(&Interval) -> Option<f64>);
-
-const LATENCY: [Curve; 2] = [
-    ("slowest", "slowest", |it| it.slowest.map(|(it, _)| it.as_micros() as f64)),
-    ("median", "median", |it| it.percentile(500).map(|it| it as f64)),
-];
-const BACKLOG: [Curve; 2] = [
-    ("replicas", "stale replicas", |it| Some(it.stale_replicas.into())),
-    ("hints", "hints", |it| Some(it.hints.into())),
-];
 
 /// Requests per second. The last interval may be short, and would then exaggerate.
 fn rate(count: u64, timeline: &Timeline) -> f64 {
     count as f64 * 1e6 / timeline.intervals[0].end.as_micros() as f64
 }
 
-/// A scale from zero to a round number. A lane has room for one label only.
+/// A scale from zero to a round number, with a tick at its end and in its middle.
 fn scale(most: f64, show: &dyn Fn(f64) -> String) -> Scale {
     let to = Scale::linear(most.max(1.0), &|_| String::new()).to.ceil();
     // The shortest times have no number, so a latency scale then ends at a millisecond.
     let to = if show(to) == "immediately" { 1_000.0 } else { to };
-    Scale {
-        to,
-        ticks: Vec::from([(0.0, String::new()), (to, format!("0 to {}", show(to)))]),
-        ..Scale::default()
-    }
+    let ticks = vec![(0.0, "0".into()), (to / 2.0, show(to / 2.0)), (to, show(to))];
+    Scale { to, ticks, ..Scale::default() }
+}
+
+/// Whether a number is whole, and has at most two significant digits, so that its label is exact.
+fn is_round(value: f64) -> bool {
+    let whole = value as u64;
+    value.fract() == 0.0 && whole.is_multiple_of(10_u64.pow(whole.max(10).ilog10() - 1))
 }
 
 impl HealthChart<'_> {
+    /// This chart with the lanes that give it a height, if it can be so low.
+    pub fn with_height(self, height: f64) -> Self {
+        let lane_among =
+            |lanes: usize| (height - AXIS - BAND_ROWS as f64 * ROW) / lanes as f64 - ROW;
+        let has_convergence =
+            self.runs.len() == 1 || lane_among(self.runs.len() + 2) >= CRAMPED_LANE;
+        let chart = HealthChart { has_convergence, ..self };
+        HealthChart { lane: lane_among(chart.lanes()).max(LOW_LANE), ..chart }
+    }
+
+    fn lanes(&self) -> usize {
+        self.runs.len() + 1 + usize::from(self.has_convergence)
+    }
+
     /// The height of the whole chart.
     pub fn height(&self) -> f64 {
-        self.top(self.runs.len() + 2) + AXIS
+        self.top(self.lanes()) + AXIS
     }
 
     /// Where the legend of a lane begins.
@@ -97,8 +114,9 @@ impl HealthChart<'_> {
     }
 
     fn time_scale(&self) -> Scale {
-        let intervals = if self.width < 500.0 { 20 } else { 10 };
-        let step = super::interval_for(self.end).as_micros() * intervals;
+        let interval = super::interval_for(self.end).as_micros();
+        let mut steps = [10, 20].into_iter().map(|intervals| interval * intervals);
+        let step = steps.find(|step| self.x(Time(*step)) >= TICK_DISTANCE).unwrap_or(30 * interval);
         let tick = |time| (time as f64, if time == 0 { "0".into() } else { instant(Time(time)) });
         let ticks = (0..=self.end.as_micros()).step_by(step as usize).map(tick).collect();
         Scale { to: self.end.as_micros() as f64, ticks, ..Scale::default() }
@@ -122,47 +140,55 @@ impl HealthChart<'_> {
         for lane in 0..self.runs.len() {
             self.paint_requests(lane, &requests, &mut items);
         }
-        let lane = self.runs.len();
-        self.paint_curves(lane, "Latency", LATENCY, time, &mut items);
-        self.paint_curves(lane + 1, "Convergence", BACKLOG, number, &mut items);
+        self.paint_latency(&mut items);
+        if self.has_convergence {
+            self.paint_convergence(&mut items);
+        }
         let mut axis = self.time_scale();
         self.paint_period(&mut axis, &mut items);
-        self.axes(lane + 1, &axis, &requests).paint_x(self.width, &mut items);
+        self.axes(self.lanes() - 1, &axis, &requests).paint_x(self.width, &mut items);
         items
     }
 
-    /// Draws the title, the legend and the scale of a lane. Returns its floor.
+    /// The height at which the title of a lane stands.
+    fn title_height(&self, lane: usize) -> f64 {
+        self.top(lane + 1) - self.data_height() - FONT * 0.75
+    }
+
+    /// Draws the title and the scale of a lane. Returns where the title ends.
     fn paint_frame(
         &self,
         lane: usize,
-        (title, scale): (&str, &Scale),
-        (symbol, legend): (Symbol, &[(&str, String)]),
+        (class, title): (&str, &str),
+        scale: &Scale,
         items: &mut Vec<Item>,
     ) -> f64 {
-        let floor = self.top(lane + 1);
-        let y = floor - self.data_height() - FONT * 0.75;
-        write(items, "health-title", (0.0, y), title, Anchor::Start);
-        let mut x = text_width(title, FONT) + 8.0;
-        // The scale is labelled at the end of this row. It gives way to the first two entries only.
-        let mut scale = scale.clone();
-        let label_from = self.width - text_width(&scale.ticks[1].1, MEASURE) - 6.0;
-        for (index, (class, name)) in legend.iter().enumerate() {
-            let end = x + 15.0 + text_width(name, MEASURE);
-            if end > if index < 2 { self.width } else { label_from } {
-                break;
-            } else if end > label_from {
-                scale.ticks[1].1.clear();
+        let y = self.title_height(lane);
+        let title = fitted(title, MEASURE, self.width);
+        write(items, class, (0.0, y), &title, Anchor::Start);
+        let mut end = text_width(&title, FONT) + 6.0;
+        let time_scale = Scale::default();
+        let axes = self.axes(lane, &time_scale, scale);
+        for (index, (value, label)) in scale.ticks.iter().enumerate() {
+            if index == 1 && (self.lane < TALL_LANE || !is_round(*value)) {
+                continue;
             }
-            let d = match symbol {
-                Symbol::Bar => rectangle(x + 3.0, y - 4.5, 9.0, 9.0),
-                Symbol::Line => format!("M{}h12", place(Point::new(x, y))),
-            };
-            add(items, class, Shape::Path { d });
-            write(items, "chart-text", (x + 15.0, y), name, Anchor::Start);
-            x = end + 6.0;
+            let y = axes.floor - scale.part(*value) * self.data_height();
+            add(
+                items,
+                "chart-grid",
+                Shape::Line { from: Point::new(0.0, y), to: Point::new(self.width, y) },
+            );
+            if self.has_margin {
+                write(items, "chart-text", (-6.0, y), label, Anchor::End);
+            }
         }
-        self.axes(lane, &self.time_scale(), &scale).paint_y(items);
-        floor
+        let range = format!("0 to {}", scale.ticks[2].1);
+        if !self.has_margin && end + text_width(&range, MEASURE) <= self.width {
+            write(items, "chart-text", (end, y), &range, Anchor::Start);
+            end += text_width(&range, MEASURE);
+        }
+        end
     }
 
     fn paint_requests(&self, lane: usize, scale: &Scale, items: &mut Vec<Item>) {
@@ -182,55 +208,45 @@ impl HealthChart<'_> {
         for (class, d) in classes.into_iter().zip(bars) {
             add(items, class, Shape::Path { d });
         }
-        let (stale, failed) = (run.total.stale_share(), run.total.failed_share());
-        let title = if self.runs.len() > 1 { name } else { "Requests/s" };
-        let [failed, stale] = match self.width < NARROW {
-            true => [format!("{failed} failed"), format!("{stale} stale")],
-            false => [format!("failed ({failed})"), format!("stale ({stale} of reads)")],
+        let class = format!("health-title {}", RUN_CLASSES[lane]);
+        let name = english::capitalized(name);
+        let title =
+            if self.runs.len() > 1 { (&*class, &*name) } else { ("health-title", "Requests") };
+        let title_end = self.paint_frame(lane, title, scale, items);
+        let counted = |outcome: usize, word| {
+            format!("{} {word}", english::thousands(run.total.counts[outcome]))
         };
-        let legend = [(classes[2], failed), (classes[1], stale), (classes[0], "ok".into())];
-        self.paint_frame(lane, (title, scale), (Symbol::Bar, &legend), items);
+        let legend = [
+            (classes[2], counted(2, "failed")),
+            (classes[1], counted(1, "stale")),
+            (classes[0], "ok".into()),
+        ];
+        self.paint_legend(&legend, (title_end, self.title_height(lane)), items);
     }
 
-    fn paint_curves(
+    /// Draws as much of a legend as fits between `left` and the end of the axis, the first entry last.
+    fn paint_legend(
         &self,
-        lane: usize,
-        title: &str,
-        curves: [Curve; 2],
-        show: fn(f64) -> String,
+        legend: &[(&str, String)],
+        (left, y): (f64, f64),
         items: &mut Vec<Item>,
     ) {
-        let values = self.intervals().flat_map(|(_, it)| curves.map(|(.., value)| value(it)));
-        let scale = scale(values.flatten().fold(0.0, f64::max), &show);
-        let classes = curves.map(|(class, ..)| format!("health-line {class}"));
-        let mut legend = Vec::from([0, 1].map(|at| (&*classes[at], curves[at].1.to_string())));
-        legend.extend(
-            self.runs
-                .get(1)
-                .map(|(name, _)| ("health-line slowest other", format!("faint: {name}"))),
-        );
-        let floor = self.paint_frame(lane, (title, &scale), (Symbol::Line, &legend), items);
-        for ((_, run), other) in self.runs.iter().zip(["", " other"]).rev() {
-            for (class, (.., value)) in classes.iter().zip(curves) {
-                let (mut d, mut is_drawing) = (String::new(), false);
-                for interval in &run.intervals {
-                    let y = value(interval).map(|it| floor - scale.part(it) * self.data_height());
-                    if let Some(y) = y {
-                        let at = place(Point::new(self.x(interval.end), y));
-                        // A value between two gaps is a dot.
-                        d.push_str(&if is_drawing { format!("L{at}") } else { format!("M{at}h0") });
-                    }
-                    is_drawing = y.is_some();
-                }
-                add(items, &format!("{class}{other}"), Shape::Path { d });
+        let mut right = self.width;
+        for (class, name) in legend {
+            let start = right - text_width(name, MEASURE) - 13.0;
+            if start < left + GAP {
+                break;
             }
+            add(items, class, Shape::Path { d: rectangle(start, y - 4.5, 9.0, 9.0) });
+            write(items, "chart-text", (start + 13.0, y), name, Anchor::Start);
+            right = start - 8.0;
         }
     }
 
     /// The run and the response that a press at a point selects. In a lane of requests that is a
     /// nearby stale or failed one; otherwise it is the slowest of the interval.
     pub fn select(&self, at: Point) -> Option<(usize, EventId)> {
-        let lane = (0..self.runs.len() + 2).rfind(|it| self.top(*it) <= at.y).unwrap_or(0);
+        let lane = (0..self.lanes()).rfind(|it| self.top(*it) <= at.y).unwrap_or(0);
         let run = if lane < self.runs.len() { lane } else { 0 };
         let example = |it: &Interval| it.examples[1].or(it.examples[0]);
         let nearest = |within: f64, event: &dyn Fn(&Interval) -> Option<EventId>| {
@@ -248,7 +264,14 @@ impl HealthChart<'_> {
 /// The chart as a standalone file. `theme` gives the value of a colour of `tokens.css`.
 pub fn svg(runs: &[(String, Timeline)], title: &str, theme: &dyn Fn(&str) -> String) -> String {
     let end = runs.first().map_or(Time::ZERO, |(_, run)| run.end).max(Time(1));
-    let chart = HealthChart { runs, end, width: export::WIDTH, lane: 80.0 };
+    let chart = HealthChart {
+        runs,
+        end,
+        width: export::WIDTH,
+        lane: 80.0,
+        has_margin: false,
+        has_convergence: true,
+    };
     let paint = |name: &str| escaped(&theme(name));
     let look = |item: &Item| {
         let attributes = attributes(&item.class, &paint);
@@ -261,13 +284,15 @@ pub fn svg(runs: &[(String, Timeline)], title: &str, theme: &dyn Fn(&str) -> Str
 pub fn attributes(classes: &str, paint: &dyn Fn(&str) -> String) -> Vec<(&'static str, String)> {
     let has = |name| classes.split(' ').any(|it| it == name);
     let colour = paint(match classes.split(' ').nth(1).unwrap_or(classes) {
-        "ok" => "--good",
+        "ok" => "--track",
+        "median" | "first" => "--h0",
+        "second" => "--h3",
         "stale" | "replicas" => "--stale",
-        "failed" => "--bad",
-        "hints" | "change" | "health-period" => "--accent",
-        "network" => "--sibling",
+        "failed" | "node" | "network" => "--bad",
+        "change" | "health-period" => "--accent",
+        "hints" => "--sibling",
         "chart-grid" => "--line",
-        "chart-text" | "node" => "--ink-soft",
+        "chart-text" | "slowest" => "--ink-soft",
         _ => "--ink",
     });
     let is_line = has("health-line") || has("chart-grid");
@@ -275,19 +300,11 @@ pub fn attributes(classes: &str, paint: &dyn Fn(&str) -> String) -> Vec<(&'stati
         (is_line, "fill", "none"),
         (has("health-line"), "stroke-width", "1.75"),
         (has("health-line"), "stroke-linecap", "round"),
-        (has("median") || has("hints"), "stroke-dasharray", "2 4"),
-        (has("health-band"), "opacity", if has("strip") { "0.22" } else { "0.08" }),
-        (has("ok") || has("other"), "opacity", "0.35"),
+        (has("health-line") && has("slowest"), "stroke-dasharray", "2 4"),
+        (has("health-band"), "opacity", if has("head") { "0.16" } else { "0.06" }),
         (has("health-title"), "font-weight", "bold"),
     ];
     let mut all = Vec::from([(if is_line { "stroke" } else { "fill" }, colour)]);
     all.extend(optional.iter().filter(|it| it.0).map(|(_, name, it)| (*name, it.to_string())));
     all
-}
-
-/// What a legend draws before each name.
-#[derive(Clone, Copy)]
-enum Symbol {
-    Bar,
-    Line,
 }

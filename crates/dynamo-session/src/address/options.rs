@@ -39,10 +39,11 @@ pub fn is_no_view(name: &str) -> bool {
     name.eq_ignore_ascii_case("none")
 }
 
-/// The action that selects a mode by its name. Merkle is stored as a view.
+/// The action that selects a mode by its name. Traffic and Merkle are stored as views.
 pub fn mode(name: &str) -> Action {
     match Topic::named(name) {
         Some(Topic::Merkle) => Select::View(Tab::Merkle).into(),
+        Some(Topic::Traffic) => Select::Topic(Topic::Traffic).into(),
         Some(topic) => Select::Mode(topic.arrangement().mode).into(),
         None => Action::Fail(unknown("mode", name, &Topic::names())),
     }

@@ -156,8 +156,8 @@ impl Overlays {
     pub(crate) fn show_topic(&mut self, selection: &mut Selection, topic: Topic, now: Moment) {
         self.filling.clear();
         selection.show_topic(topic, now);
-        if topic == Topic::Merkle {
-            self.show_view(selection, Tab::Merkle);
+        if let Some(view) = topic.view() {
+            self.show_view(selection, view);
         }
     }
 

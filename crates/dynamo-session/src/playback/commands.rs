@@ -11,7 +11,6 @@ use dynamo_sim::{Command, Moment};
 use super::Playback;
 use super::player::{Preferences, Stages};
 use crate::document::{Document, Edit};
-use crate::selection::arrangement::Arrangement;
 use crate::selection::topic::Topic;
 use crate::trace::order::Turn;
 use crate::trace::refusal::Refusal;
@@ -92,12 +91,11 @@ impl Playback {
         Ok(())
     }
 
-    /// Switches to All keys for a workload, unless the picture is already about the whole cluster.
-    fn show_traffic(&mut self) {
+    /// Switches to Traffic, unless the picture is about the cluster's background work.
+    pub(super) fn show_traffic(&mut self) {
         let is_about_cluster = matches!(self.selection.topic(), Topic::Merkle | Topic::Gossip);
         if !is_about_cluster && !self.document.is_lesson() {
-            let enlarged = self.selection.enlarged;
-            self.show(Arrangement { enlarged, ..Arrangement::of(Mode::Keys) });
+            self.show(Topic::Traffic.arrangement());
         }
     }
 
@@ -110,6 +108,9 @@ impl Playback {
 
     /// Adds a command at the current moment, and shows what it does at once.
     fn add_at_playhead(&mut self, command: Command) -> Result<(), Refusal> {
+        if self.is_at_limit() {
+            return Err(Refusal::Rejected(problems::run_ends(self.pictured_run())));
+        }
         let at = self.playhead();
         let before = self.clone();
         self.add_commands(vec![(at, command.clone())])?;

@@ -2,6 +2,7 @@
 
 use dynamo_sim::Time;
 use dynamo_sim::history::Place;
+use dynamo_sim::trace::loads::has_workload;
 
 use super::Playback;
 use crate::commands::what_if::WhatIf;
@@ -36,7 +37,12 @@ impl Playback {
     /// Compares the shown run with itself under other settings, on one clock.
     pub(crate) fn vary(&mut self, what_if: WhatIf) -> Result<(), Refusal> {
         self.close_why();
-        self.document_mut().apply(Edit::Vary(what_if))
+        self.document_mut().apply(Edit::Vary(what_if))?;
+        // Only Traffic has a place for both runs.
+        if has_workload(self.document.run.get().script()) {
+            self.show_traffic();
+        }
+        Ok(())
     }
 
     /// The changed settings of the variant, if its run is the pictured one.

@@ -141,7 +141,7 @@ impl Playback {
     }
 
     /// Whether the current moment is the last that can be played.
-    pub(super) fn is_at_limit(&self) -> bool {
+    pub fn is_at_limit(&self) -> bool {
         self.playhead().time >= self.pictured_run().limit()
     }
 

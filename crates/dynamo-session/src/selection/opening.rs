@@ -6,6 +6,7 @@ use dynamo_sim::history::Bookmark;
 use dynamo_sim::trace::loads::{FIRST_WORKLOAD_KEY, has_workload};
 use dynamo_sim::{Command, Moment, Script};
 
+use super::topic::Topic;
 use super::{Mode, Selection};
 
 /// The focused key of a new cluster.
@@ -38,7 +39,9 @@ impl Selection {
     /// Keeps the client of the run that was open before, and its view if that suits the mode.
     pub(crate) fn continue_from(&mut self, before: &Selection) {
         self.client = before.client;
-        self.view = before.view.filter(|view| view.mode(self.mode) == self.mode);
+        // Traffic's view is its mode, which is about the run that was open.
+        let view = before.view.filter(|_| before.topic() != Topic::Traffic);
+        self.view = view.filter(|view| view.mode(self.mode) == self.mode);
     }
 }
 

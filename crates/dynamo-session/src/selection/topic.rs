@@ -1,4 +1,5 @@
-//! The four modes of free play. Links and scripts store Merkle as a view, so it is no [`Mode`].
+//! The five modes of free play. Links and scripts store Traffic and Merkle as views, so neither is a
+//! [`Mode`].
 //!
 //! A new mode needs a variant of [`Topic`], and its controls in `web/src/cluster/modes.rs` and, for
 //! an embed, `bar.rs` beside it. The names of all modes are listed by hand in `web/publish/embed.d.ts`
@@ -27,6 +28,8 @@ pub enum Topic {
     OneKey,
     /// Consistent hashing and virtual nodes.
     AllKeys,
+    /// What clients experience under load.
+    Traffic,
     /// Anti-entropy.
     Merkle,
     /// Membership and failure detection.
@@ -36,12 +39,16 @@ pub enum Topic {
 impl Topic {
     /// Its name on the page.
     pub fn label(self) -> &'static str {
-        self.mode().map_or(Tab::Merkle.label(), mode_label)
+        self.view().map_or_else(|| mode_label(self.mode()), Tab::label)
     }
 
     /// Its name in `mode=`.
     pub fn name(self) -> &'static str {
-        self.mode().map_or("merkle", Mode::name)
+        match self {
+            Topic::Traffic => "traffic",
+            Topic::Merkle => "merkle",
+            _ => self.mode().name(),
+        }
     }
 
     /// The names of all topics.
@@ -59,22 +66,31 @@ impl Topic {
         match arrangement.mode {
             _ if arrangement.view == Some(Tab::Merkle) => Topic::Merkle,
             Mode::Key => Topic::OneKey,
+            Mode::Keys if arrangement.view == Some(Tab::Traffic) => Topic::Traffic,
             Mode::Keys => Topic::AllKeys,
             Mode::Gossip => Topic::Gossip,
         }
     }
 
     /// How links and scripts store it.
-    pub fn arrangement(self) -> Arrangement {
-        self.mode().map_or(Arrangement::of(Mode::Key).with(Tab::Merkle), Arrangement::of)
+    pub const fn arrangement(self) -> Arrangement {
+        Arrangement { mode: self.mode(), view: self.view(), enlarged: None }
     }
 
-    fn mode(self) -> Option<Mode> {
+    /// The view that it is stored as. Its picture takes the place of the ring.
+    pub const fn view(self) -> Option<Tab> {
         match self {
-            Topic::OneKey => Some(Mode::Key),
-            Topic::AllKeys => Some(Mode::Keys),
-            Topic::Merkle => None,
-            Topic::Gossip => Some(Mode::Gossip),
+            Topic::Traffic => Some(Tab::Traffic),
+            Topic::Merkle => Some(Tab::Merkle),
+            Topic::OneKey | Topic::AllKeys | Topic::Gossip => None,
+        }
+    }
+
+    const fn mode(self) -> Mode {
+        match self {
+            Topic::OneKey | Topic::Merkle => Mode::Key,
+            Topic::AllKeys | Topic::Traffic => Mode::Keys,
+            Topic::Gossip => Mode::Gossip,
         }
     }
 }
@@ -93,14 +109,14 @@ impl Selection {
         if let Some(own) = self.own_key.take().filter(|_| self.topic() == Topic::Merkle) {
             self.focus = Some(own);
         }
-        if self.topic() == Topic::Merkle {
+        // The figures beside another picture would turn All keys into Traffic.
+        let would_be_traffic = topic == Topic::AllKeys && self.view == Some(Tab::Traffic);
+        if self.topic().view().is_some() || would_be_traffic {
             self.view = None;
             self.enlarged = None;
         }
-        self.show_mode(topic.mode().unwrap_or(Mode::Key));
-        if topic == Topic::Merkle {
-            self.view = Some(Tab::Merkle);
-        }
+        self.show_mode(topic.mode());
+        self.view = topic.view().or(self.view);
     }
 
     /// Focuses the key that Merkle repairs. The next mode returns to the user's `own` key.

@@ -17,7 +17,8 @@ impl Shown {
     /// The health chart, until a command has stopped the traffic or followed its end.
     pub fn open_chart(&self) -> Option<Rc<Report>> {
         // One request is too short for the chart's scale, and its ring needs the room.
-        if self.why.is_some() {
+        // Traffic has the chart on its stage.
+        if self.why.is_some() || self.is_traffic() {
             return None;
         }
         let (report, loads) = (self.chart()?, &self.run.index().loads);

@@ -3,8 +3,10 @@
 use std::rc::Rc;
 
 use dynamo_analysis::causality::Question;
-use dynamo_check::audit::health::{Band, ClientOutcome};
-use dynamo_explain::phrases::text::instant;
+use dynamo_check::audit::health::Band;
+use dynamo_core::Duration;
+use dynamo_explain::phrases::text::{instant, length};
+use dynamo_lab::health::figures::{Figures, short_names, verdict};
 use dynamo_lab::health::period::{Period, Span, faults};
 use dynamo_lab::health::{Timeline, interval_for};
 use dynamo_sim::script::{Trigger, Workload};
@@ -12,6 +14,7 @@ use dynamo_sim::trace::EventId;
 use dynamo_sim::trace::loads::{has_workload, workloads};
 use dynamo_sim::{Command, Moment, Script, Time, english};
 
+use crate::commands::what_if::WhatIf;
 use crate::selection::step_view::StepView;
 use crate::session::{Action, Explain, Jump, Select, Session};
 use crate::trace::shared::SharedRun;
@@ -60,6 +63,17 @@ struct Extent {
     until: Time,
 }
 
+impl Extent {
+    /// The times and the name of the counted period.
+    fn span(self, session: &Session) -> Span {
+        // A lesson or an embed that has only ever counted the whole run has no period to name.
+        match (self.period, session.selection.period) {
+            (Period::WholeRun, None) => Span::up_to(self.until),
+            (period, _) => period.span(session.document.run.health().bands(), self.now, self.until),
+        }
+    }
+}
+
 /// The time up to which the figures follow the playhead.
 fn counted_time(session: &Session, bands: &[Band], last: Option<&Report>) -> Time {
     let now = session.playhead().time;
@@ -103,10 +117,13 @@ fn runs(session: &Session) -> (Vec<SharedRun>, usize) {
     (runs, shown)
 }
 
-/// The name of one of the drawn runs, given the index of the shown one.
-fn run_name(session: &Session, index: usize, shown: usize) -> String {
+/// The name of one of the drawn runs, given the index of the shown one. A run and its variant are
+/// named by the settings that they have in the counted period.
+fn run_name(session: &Session, index: usize, shown: usize, span: &Span) -> String {
     let document = &session.document;
-    match (document.variant_names(), &document.comparison) {
+    let of_variant =
+        |what_if: &WhatIf| what_if.run_names(document.run.get().script(), span.from..=span.until);
+    match (document.variant().map(of_variant), &document.comparison) {
         (Some(names), _) => names[index].clone(),
         (None, Some(other)) if index != shown => words::run_name(&document.tree, other.place),
         (None, _) => words::run_name(&document.tree, document.place),
@@ -130,7 +147,9 @@ impl Report {
         let is_same = |one: &SharedRun, other: &SharedRun| one.is_same_run(other);
         let last = last.filter(|it| is_same(&it.of[0], &of[0]));
         let extent = Report::extent_for(session, planned, last.as_deref());
-        let names: Vec<String> = (0..of.len()).map(|run| run_name(session, run, shown)).collect();
+        let span = extent.span(session);
+        let names: Vec<String> =
+            (0..of.len()).map(|run| run_name(session, run, shown, &span)).collect();
         let is_current = |last: &Report| {
             last.extent() == extent
                 // A branch can be renamed.
@@ -187,24 +206,20 @@ impl Report {
     fn new(
         session: &Session,
         (of, shown): (Vec<SharedRun>, usize),
-        Extent { period, now, until }: Extent,
+        extent: Extent,
         end: Time,
         last: Option<&Report>,
     ) -> Self {
         let document = &session.document;
         let bands = document.run.health().bands().to_vec();
-        // A lesson or an embed that has only ever counted the whole run has no period to name.
-        let span = match (period, session.selection.period) {
-            (Period::WholeRun, None) => Span::up_to(until),
-            _ => period.span(&bands, now, until),
-        };
+        let (Extent { period, now, until }, span) = (extent, extent.span(session));
         let timeline = |(index, run): (usize, &SharedRun)| {
             let run = run.clone().known_to(until);
             let earlier = last.and_then(|last| last.timeline_of(&run));
             let mut timeline = earlier.cloned().unwrap_or_default();
             timeline.extend(&run.health(), until.min(run.limit()), interval_for(end));
             timeline.count(&run.health(), run.get().trace(), &span);
-            (run_name(session, index, shown), timeline)
+            (run_name(session, index, shown, &span), timeline)
         };
         let runs = of.iter().enumerate().map(timeline).collect();
         Report { runs, end, is_added: false, period, bands, now, shown, of }
@@ -236,7 +251,7 @@ impl Report {
         let mut own_name = "this run".to_string();
         let mut other = None;
         if let Some(what_if) = &step.variant {
-            let [own, replayed] = what_if.run_names(&script);
+            let [own, replayed] = what_if.run_names(&script, Time::ZERO..=end);
             own_name = own;
             other = what_if.apply(&script).ok().map(|script| (replayed, script));
         }
@@ -310,30 +325,46 @@ impl Report {
         }
     }
 
-    /// The action that explains the period's latest response with an outcome, in one of the runs.
-    pub fn why_latest(&self, run: usize, outcome: ClientOutcome) -> Option<Action> {
-        // The ring does not show traffic that a lesson has added.
-        if self.is_added {
-            return None;
-        }
-        let (_, timeline) = self.runs.get(run)?;
-        Some(self.why(run, timeline.total.latest[outcome as usize]?))
+    /// The figures of the counted period.
+    pub fn figures(&self) -> Figures {
+        Figures::of(&self.runs)
     }
 
-    /// The totals of all runs in words.
-    pub fn summary(&self) -> String {
-        let of = |(name, run): &(String, Timeline)| match self.runs.len() {
-            1 => run.summary(),
-            _ => format!("With {name}: {}", run.summary()),
+    /// The times of the counted period: `from 0 s to 12 s`.
+    pub fn times(&self) -> String {
+        let time = |time: Time| match time.since(Time::ZERO) {
+            Duration::ZERO => "0 s".into(),
+            elapsed => length(elapsed),
         };
-        let period = self.shown_timeline().period_name.iter();
-        let period = period.map(|name| format!("Counted {name}."));
-        period.chain(self.runs.iter().map(of)).collect::<Vec<_>>().join(" ")
+        let total = &self.shown_timeline().total;
+        format!("from {} to {}", time(total.start), time(total.end))
+    }
+
+    /// What has gone wrong in each run, in a sentence.
+    pub fn caption(&self) -> String {
+        if let [(_, only)] = &self.runs[..] {
+            return english::capitalized(&verdict(only, 2)) + ".";
+        }
+        let sentence = |(name, (_, run)): (String, &(String, Timeline))| {
+            format!("{}: {}.", english::capitalized(&name), verdict(run, 1))
+        };
+        short_names(&self.runs)
+            .into_iter()
+            .zip(&self.runs)
+            .map(sentence)
+            .collect::<Vec<_>>()
+            .join(" ")
+    }
+
+    /// The chart in words.
+    pub fn summary(&self) -> String {
+        let period = self.shown_timeline().period_name.as_ref();
+        format!("Counted {}. {}", period.cloned().unwrap_or_else(|| self.times()), self.caption())
     }
 }
 
-/// How many of a run's requests have been ok, stale and failed in the period of a report. A staged
-/// example has no report, and counts from its start up to `now`.
+/// How many of a run's requests have been ok, stale and failed in the period of a report. Without one,
+/// it counts from the start up to `now`.
 pub fn counts(report: Option<&Report>, run: &SharedRun, now: Time) -> [u64; 3] {
     if let Some(timeline) = report.and_then(|report| report.timeline_of(run)) {
         return timeline.total.counts;

@@ -22,9 +22,6 @@ pub struct SecondRun {
     pub place: Place,
     /// Whether it is drawn before the shown run.
     pub is_first: bool,
-    /// Whether it is the shown run under another setting. Commands then go to both, and they are
-    /// compared by their health alone.
-    pub is_variant: bool,
     /// Its view at the current moment.
     pub view: Rc<View>,
     /// How the two views differ.
@@ -78,16 +75,16 @@ pub struct Cache {
     last: Option<Rc<SecondRun>>,
 }
 
-/// The second run, if two runs are compared. A variant is left out unless the screen has room.
+/// The second run, if two branches are compared. A run under another setting has no ring: it is a
+/// column of the figures, or a replay.
 pub fn beside(
     cache: &mut Cache,
     session: &Session,
     shown: &View,
     events: usize,
-    has_room: bool,
 ) -> Option<Rc<SecondRun>> {
-    let Some(Comparison { place, run, is_first, variant }) =
-        session.run_beside().filter(|it| has_room || it.variant.is_none())
+    let Some(Comparison { place, run, is_first, .. }) =
+        session.run_beside().filter(|it| it.variant.is_none())
     else {
         *cache = Cache::default();
         return None;
@@ -116,22 +113,11 @@ pub fn beside(
     }
     let (differences, counts) = match last.filter(|last| last.of == of) {
         Some(last) => (last.differences.clone(), last.counts.clone()),
-        None if variant.is_some() => (Rc::default(), Vec::new()),
         None => (differences(shown, &view).into(), counts(&mut cache.tallies, &of)),
     };
     let view = Rc::new(view);
-    let is_variant = variant.is_some();
-    let beside = Rc::new(SecondRun {
-        place,
-        is_first,
-        is_variant,
-        view,
-        differences,
-        counts,
-        order,
-        letters,
-        of,
-    });
+    let beside =
+        Rc::new(SecondRun { place, is_first, view, differences, counts, order, letters, of });
     cache.last = Some(beside.clone());
     Some(beside)
 }

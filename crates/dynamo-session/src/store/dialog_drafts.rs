@@ -23,6 +23,8 @@ pub enum DraftChange {
     },
     /// Keeps what is entered in New cluster.
     EditCluster(Box<ClusterForm>),
+    /// Keeps the number of data centres in New cluster, or forgets it.
+    CountDataCentres(Option<u8>),
 }
 
 /// The user's edits of what dialogs propose.
@@ -33,6 +35,8 @@ pub struct DialogDrafts {
     pub conflict_text: String,
     /// What is entered in New cluster.
     pub cluster: ClusterForm,
+    /// The number of data centres that is chosen there, until a cluster starts.
+    pub data_centres: Option<u8>,
     /// The texts that Share has proposed for the embed of a lesson, and the user's edit of them.
     retitled: Option<(EmbedTexts, EmbedTexts)>,
 }
@@ -50,6 +54,7 @@ impl DialogDrafts {
                 self.conflict_text = format!("{}{one}\0{other}", prefix(&proposal));
             }
             DraftChange::EditCluster(form) => self.cluster = *form,
+            DraftChange::CountDataCentres(count) => self.data_centres = count,
             DraftChange::ConflictText(text) => self.conflict_text = text,
             DraftChange::EditEmbedTexts { proposed, texts } => {
                 self.retitled = Some((proposed, texts))

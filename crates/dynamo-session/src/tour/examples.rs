@@ -12,6 +12,7 @@ use dynamo_analysis::overview::{Mode, Tab};
 use dynamo_sim::{Script, Time};
 
 use crate::selection::arrangement::Arrangement;
+use crate::selection::topic::Topic;
 
 const REPLAY_ORIGINAL: &str = "Replay the original";
 
@@ -41,7 +42,11 @@ macro_rules! famous {
 pub(crate) const SLOPPY_AGAINST_STRICT: Example = Example {
     name: "sloppy-against-strict",
     script: include_str!("examples/sloppy-against-strict.txt"),
-    staging: Some(Staging { variant: Some("strict"), ..ALL_KEYS }),
+    staging: Some(Staging {
+        variant: Some("strict"),
+        arrangement: Topic::Traffic.arrangement(),
+        ..ONE_KEY
+    }),
 };
 
 /// Anti-entropy with enough keys for a Merkle tree to save something.
@@ -188,8 +193,8 @@ const VARIATIONS: [(&str, Example); 7] = [
     ),
 ];
 
-/// How the page presents an example, beyond what a script can say. Such an example has no health
-/// chart, because its comparison or view needs the room.
+/// How the page presents an example, beyond what a script can say. Outside Traffic, such an example
+/// has no health chart, because its view needs the room.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Staging {
     /// The setting of a second run beside it, as `compare=` names it.

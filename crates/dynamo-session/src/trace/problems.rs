@@ -121,8 +121,10 @@ pub(crate) fn on_opening(run: &SharedRun, recorded: Option<&Recorded>) -> Option
 /// Says why a run goes no further, and what to do.
 pub(crate) fn run_ends(run: &SharedRun) -> String {
     if is_overworked(run) {
-        let end = run.known_until();
-        return format!("The run reached the limit on work at {end}. Start a new run, or rewind.");
+        let end = rounded(run.known_until());
+        return format!(
+            "The run reached the limit on work after {end}. Start a new run, or rewind."
+        );
     }
     if run.index().full { run_is_full(run.known_until()) } else { run_is_long() }
 }
@@ -139,10 +141,21 @@ fn run_is_long() -> String {
 fn run_is_full(known_until: Time) -> String {
     let records = english::thousands(MAX_RECORDS);
     format!(
-        "The run reached the limit of {records} events or {} MB at {known_until}. Start a new \
-         run, or rewind.",
-        MAX_BYTES >> 20
+        "The run reached the limit of {records} events or {} MB after {}. Start a new run, or \
+         rewind.",
+        MAX_BYTES >> 20,
+        rounded(known_until)
     )
+}
+
+/// The length of a run in round figures: `about 9 minutes`.
+fn rounded(end: Time) -> String {
+    let seconds = (end.as_micros() + 500_000) / 1_000_000;
+    match seconds {
+        0 => "less than a second".into(),
+        ..120 => format!("about {}", english::counted(seconds, "second")),
+        _ => format!("about {} minutes", (seconds + 30) / 60),
+    }
 }
 
 #[cfg(test)]
@@ -167,7 +180,7 @@ mod tests {
     fn a_full_run_says_its_caps_where_it_ends_and_what_to_do() {
         assert_eq!(
             run_is_full(Time(83_200_000)),
-            "The run reached the limit of 1,000,000 events or 96 MB at 83.2s. \
+            "The run reached the limit of 1,000,000 events or 96 MB after about 83 seconds. \
              Start a new run, or rewind."
         );
     }

@@ -1,5 +1,7 @@
 //! Changes what the user looks at, and which panel is open.
 
+use std::collections::BTreeMap;
+
 use dynamo_analysis::overview::{Mode, Tab};
 use dynamo_analysis::pick::Pick;
 use dynamo_core::{ClientId, Key, NodeId};
@@ -45,8 +47,8 @@ pub enum Select {
     WholeView(Tab),
     /// Gives the whole of a small window to the visible panel, or takes it back.
     Fill(bool),
-    /// Keeps the fields of the form for traffic.
-    Traffic(Vec<String>),
+    /// Keeps what has been typed into the fields of a workload, by their names.
+    Traffic(BTreeMap<&'static str, String>),
     /// Counts the requests of this period.
     Period(Period),
     /// Counts the whole of every run for which no period is chosen, as an embed does.
@@ -96,7 +98,7 @@ pub(crate) fn select(playback: &mut Playback, action: Select) {
             let panel = playback.panel();
             playback.overlays_mut().set_fills_window(panel, fills);
         }
-        Select::Traffic(fields) => playback.change_selection(|it| it.traffic = Some(fields)),
+        Select::Traffic(fields) => playback.change_selection(|it| it.traffic = fields),
         Select::Period(period) => playback.change_selection(|it| it.period = Some(period)),
         Select::WholeRunByDefault => playback.count_whole_runs(),
         Select::ToScale(is_on) => playback.change_selection(|it| it.is_to_scale = is_on),

@@ -15,6 +15,7 @@ use dynamo_session::address;
 use dynamo_session::commands::what_if::WhatIf;
 use dynamo_session::session::{Action, Clock, Navigate, Session, UserInput};
 use dynamo_session::shown::Shown;
+use dynamo_session::shown::health::Report;
 use dynamo_session::shown::ring_data::RingData;
 use dynamo_sim::{Command, Moment, Script, Setup, View};
 
@@ -164,6 +165,7 @@ pub fn shown(session: &Session, moment: Moment) -> Shown {
         view: Rc::new(run.get().view_at(moment)),
         events: run.events_at(moment),
         mode: session.mode(),
+        topic: session.selection.topic(),
         focus: session.selection.focus.clone(),
         pick: None,
         client: None,
@@ -203,4 +205,10 @@ impl Drop for Case {
             eprintln!("{}", self.0);
         }
     }
+}
+
+/// What a press on a headline of the figures does, such as "Failed requests", in the first run.
+pub fn why_of(report: &Report, label: &str) -> Option<Action> {
+    let row = report.figures().rows.into_iter().find(|row| row.label == label).expect(label);
+    Some(report.why(0, row.cells[0].example?))
 }

@@ -4,6 +4,7 @@ use dynamo_analysis::overview::Mode;
 use dynamo_core::NodeId;
 use dynamo_scene::layout::Size;
 use dynamo_session::commands::presets::Preset;
+use dynamo_session::selection::topic::Topic;
 use dynamo_session::session::{
     Action, Explain, Jump, Navigate, Select, Session, Transport, UserInput,
 };
@@ -79,7 +80,8 @@ fn stopped_traffic_gives_the_room_of_its_chart_back() {
     let stopped = waited(&running, 500).reduce(command("workload off"));
     let back = stopped.reduce(Transport::Seek(running.playhead()));
     assert_eq!(
-        [running, stopped, back].map(|it| on_page(&it).open_chart().is_some()),
+        [running, stopped, back]
+            .map(|it| on_page(&it.reduce(Select::Topic(Topic::AllKeys))).open_chart().is_some()),
         [true, false, true]
     );
 }

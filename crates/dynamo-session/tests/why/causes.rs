@@ -3,7 +3,6 @@
 use dynamo_analysis::account::Account;
 use dynamo_analysis::causality::Question;
 use dynamo_analysis::pick::Pick;
-use dynamo_check::audit::health::ClientOutcome;
 use dynamo_core::NodeId;
 use dynamo_explain::steps::explanation::delay;
 use dynamo_explain::walkthrough::Part;
@@ -19,6 +18,7 @@ use dynamo_sim::Moment;
 use dynamo_sim::trace::Ended;
 
 use crate::integration::answers::{assert_says, explanation};
+use crate::integration::driver::why_of;
 use crate::integration::driver::{after_all, caption, clicked, cluster, opened, script, view};
 use crate::integration::status::summary;
 
@@ -389,8 +389,8 @@ fn the_counts_of_traffic_explain_their_latest_request_and_its_client_shows_that(
         "mode=strict / at 0s workload clients=1 rate=50 length=2s / at 500ms crash n2 / at 500ms crash n3",
     );
     let report = Report::of(&session, None).expect("a report");
-    assert!(report.why_latest(0, ClientOutcome::Stale).is_none());
-    let reading = session.reduce(report.why_latest(0, ClientOutcome::Failed).expect("a failure"));
+    assert!(why_of(&report, "Stale reads").is_none());
+    let reading = session.reduce(why_of(&report, "Failed requests").expect("a failure"));
     let why = reading.explanation().expect("an explanation");
     let Answer::Steps(steps) = &why.answer else { panic!("a story") };
     let end = view(&session);

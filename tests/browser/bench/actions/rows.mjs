@@ -25,7 +25,7 @@ const crash = pressed("Crash a replica");
 const REQUESTS = [pressed("Put"), pressed("Get"), why];
 const FAULTS = [crash, row("Put with a crashed replica", click("Put")), pressed("Partition"), pressed("Recover all"), undo("of Recover all")];
 const SEEKING = [row("seek back", click(slider, 0.1)), row("seek forward", click(slider, 0.8)), pressed("Previous step"), pressed("Play")];
-const VIEWS = [view("Messages"), view("Replicas"), view("Traffic"), view("Versions")];
+const VIEWS = [view("Messages"), view("Replicas"), view(/^(Latency|Figures)$/), view("Versions")];
 const MODES = [mode("All keys"), mode("Merkle"), mode("Gossip"), mode("One key")];
 const INSPECTOR = [row("inspect a node", press("Enter", inside(".stage-field", /^n\d+:/))), row("See as", click(/^See as/))];
 const TOOLS = [fromTools("Checks"), fromTools("Log"), row("Earlier in the Log", click("Earlier"))];
@@ -70,7 +70,7 @@ const EDITING = [
 ];
 const PRESENT = [row("Present", click(inside("dialog", "Present")), share), row("next step in Present", press("PageDown")), pressed("Exit")];
 const COMPARISON = [
-  row("Same run with…", choose(role("combobox", "Same run with…"), "strict quorum"), (page) => page.getByRole("tab", { name: "Traffic" }).click()),
+  row("Same run with…", choose(role("combobox", "Same run with…"), "strict quorum"), (page) => page.getByRole("radio", { name: "Traffic" }).check()),
   row("Crash while comparing", click("Crash a replica")),
   undo("while comparing"),
   pressed("Stop comparing"),

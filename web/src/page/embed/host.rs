@@ -76,9 +76,11 @@ fn set(
     });
     follow("mode", "a name such as \"keys\"", &|name| {
         let name = name.as_string()?;
-        // The Merkle view ends with `mode=merkle`, but outlasts a mode if `view` has chosen it.
+        // The view of Traffic or Merkle ends with its mode, but outlasts one if `view` has chosen it.
         match Topic::named(&name).map(|topic| (mode.replace(Some(topic)), topic)) {
-            Some((Some(Topic::Merkle), topic)) => dispatch.dispatch_now(Select::Topic(topic)),
+            Some((Some(Topic::Traffic | Topic::Merkle), topic)) => {
+                dispatch.dispatch_now(Select::Topic(topic))
+            }
             _ => dispatch.dispatch_now(options::mode(&name)),
         }
         Some(())

@@ -106,9 +106,12 @@ impl Situation<'_> {
         self.shown.merging.is_some() && !self.session.is_text_only()
     }
 
-    /// Whether there is traffic to report on. The chart is a part of the time bar.
+    /// Whether a chart of traffic is a part of the time bar. Traffic has its own on the stage.
     fn has_report(self) -> bool {
-        self.shown.chart().is_some() && self.surface.time_bar && !self.session.is_text_only()
+        self.shown.chart().is_some()
+            && !self.shown.is_traffic()
+            && self.surface.time_bar
+            && !self.session.is_text_only()
     }
 
     fn has_totals_in_view(self) -> bool {
@@ -116,7 +119,7 @@ impl Situation<'_> {
     }
 
     fn view(self) -> Option<Tab> {
-        if self.session.is_text_only() || self.is_merging() {
+        if self.session.is_text_only() || self.is_merging() || self.shown.is_traffic() {
             return None;
         }
         let selected = self.session.selection.view;

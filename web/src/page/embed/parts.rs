@@ -25,6 +25,7 @@ use crate::lesson::step::StepPanel;
 use crate::page::notices::Notices;
 use crate::page::regions::Part;
 use crate::page::ring::RingArea;
+use crate::page::traffic::FiguresPlace;
 use crate::risks::quorums;
 use crate::state::store::Dispatch;
 use crate::timeline::health::HealthPanel;
@@ -129,7 +130,7 @@ impl Drawing<'_> {
                 </Anchored>
             </>
         };
-        html! { <RingArea session={self.pictured.clone()} shown={shown.clone()} {surface} {corner} {power} {notes} /> }
+        html! { <RingArea session={self.pictured.clone()} shown={shown.clone()} {surface} {corner} {power} {notes} figures={FiguresPlace::OnStage} /> }
     }
 
     fn views(&self) -> Html {

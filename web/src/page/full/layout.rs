@@ -94,7 +94,11 @@ fn wanted(session: &Session, shown: &Shown, room: Room) -> Wanted {
         desk: Some(Desk::of(session)),
         is_text_only: session.is_text_only(),
         view,
-        has_totals: shown.report.is_some() && tool.is_none() && room == Room::Wide,
+        has_totals: match room {
+            Room::Wide => tool.is_none() && (shown.report.is_some() || shown.is_traffic()),
+            Room::Presenting => shown.is_traffic() && shown.report.is_some(),
+            Room::Compact => false,
+        },
         is_staged,
         tool,
         panel: session.panel(),
@@ -111,7 +115,7 @@ fn view(session: &Session, shown: &Shown, room: Room) -> Option<Tab> {
     // A text or a presentation keeps to the essentials, unless it selects a view.
     let is_plain_slide = room == Room::Presenting && !is_view_enlarged(session, shown, room);
     let is_minimal = !session.offers().controls || is_plain_slide;
-    if session.is_text_only() || is_minimal && !is_chosen {
+    if session.is_text_only() || shown.is_traffic() || is_minimal && !is_chosen {
         return None;
     }
     // A tool takes the place of the views, but the list of steps shows a step's own view.
@@ -120,7 +124,7 @@ fn view(session: &Session, shown: &Shown, room: Room) -> Option<Tab> {
     if session.overlays.tool().is_some() && !is_step_view {
         return None;
     }
-    // Traffic is the only view about both runs of a comparison.
+    // The figures are the only view about both branches of a comparison.
     let is_about_both = !is_minimal && selection.view == Some(Tab::Traffic);
     if shown.comparison.is_some() && !is_about_both {
         return None;

@@ -20,6 +20,7 @@ use crate::page::interruption;
 use crate::page::notices::Notices;
 use crate::page::regions::{Part, Room};
 use crate::page::ring::RingArea;
+use crate::page::traffic::FiguresPlace;
 use crate::state::store::Dispatch;
 use crate::state::surface::Surface;
 use crate::status::{Place, StatusPanel};
@@ -83,7 +84,8 @@ impl Drawing<'_> {
         // The Load view has the same counts as the middle of the ring.
         let is_counted = layout.room == Room::Wide && layout.wanted.view == Some(Tab::Load);
         let notes = if self.are_notes_below_ring() { self.notes() } else { Html::default() };
-        html! { <RingArea session={session.clone()} shown={shown.clone()} {surface} {is_counted} {notes} /> }
+        let figures = if layout.is_wide() { FiguresPlace::Beside } else { FiguresPlace::Below };
+        html! { <RingArea session={session.clone()} shown={shown.clone()} {surface} {is_counted} {notes} {figures} /> }
     }
 
     /// The status, and the notes if they have no room below the ring.

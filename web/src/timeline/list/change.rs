@@ -143,7 +143,7 @@ pub(crate) fn Change(props: &ChangeProps) -> Html {
                 if !commands.is_empty() { { field } }
                 <div class="grid">
                     { choice("step-mode", "Mode", Topic::VARIANTS.iter().copied().map(|it| (it.name(), it.label())).collect::<Vec<_>>(), topic.name(), |_, name| Topic::named(name).unwrap_or_default().arrangement()) }
-                    if topic != Topic::Merkle {
+                    if topic.view().is_none() {
                         { choice("step-view", "View", views.collect(), arrangement.view.map_or("", Tab::label), |arrangement, name| Arrangement { view: Tab::named(name), ..arrangement }) }
                     }
                 </div>

@@ -32,6 +32,14 @@ struct PlacedBand<'a> {
     label: String,
 }
 
+fn class_of(band: &Band) -> &'static str {
+    match band.kind {
+        BandKind::Node => "health-band node",
+        BandKind::Network => "health-band network",
+        BandKind::Membership | BandKind::Instant => "health-band change",
+    }
+}
+
 /// The width of a band's label, with its margins.
 fn label_width(text: &str) -> f64 {
     text_width(text, MEASURE) + 6.0
@@ -62,23 +70,51 @@ impl HealthChart<'_> {
         let bands = self.placed_bands();
         for &PlacedBand { band, left, right, row, .. } in &bands {
             let top = row.unwrap_or(BAND_ROWS) as f64 * ROW;
-            let class = match band.kind {
-                BandKind::Node => "health-band node",
-                BandKind::Network => "health-band network",
-                BandKind::Membership | BandKind::Instant => "health-band change",
-            };
+            let class = class_of(band);
             let width = (right - left).max(LEAST_BAR);
-            add(items, class, Shape::Path { d: rectangle(left, top, width, floor - top) });
+            // The requests of a second run have that run's own faults behind them.
+            let d = match self.runs.len() {
+                1 => rectangle(left, top, width, floor - top),
+                _ => {
+                    rectangle(left, top, width, self.top(1) - top)
+                        + &rectangle(left, self.top(2), width, floor - self.top(2))
+                }
+            };
+            add(items, class, Shape::Path { d });
             items.last_mut().into_iter().for_each(|it| it.title = Some(describe(band)));
             if row.is_some() {
                 let d = rectangle(left, top, width, ROW - 1.0);
-                add(items, &format!("{class} strip"), Shape::Path { d });
+                add(items, &format!("{class} head"), Shape::Path { d });
             }
         }
         for placed in &bands {
             let Some(row) = placed.row else { continue };
             let at = (placed.label_start + 3.0, (row as f64 + 0.5) * ROW);
             write(items, "health-title", at, &placed.label, Anchor::Start);
+        }
+        self.paint_bands_of_second_run(items);
+    }
+
+    /// Only those that the first run lacks need a label.
+    fn paint_bands_of_second_run(&self, items: &mut Vec<Item>) {
+        let [(_, first), (_, second)] = self.runs else { return };
+        let (top, floor) = (self.top(1), self.top(2));
+        let mut label_end = 0.0;
+        for band in &second.bands {
+            let left = self.x(band.from);
+            let width = (self.x(band.until.unwrap_or(second.end)) - left).max(LEAST_BAR);
+            add(items, class_of(band), Shape::Path { d: rectangle(left, top, width, floor - top) });
+            items.last_mut().into_iter().for_each(|item| item.title = Some(describe(band)));
+            let is_shared = first
+                .bands
+                .iter()
+                .any(|other| (other.from, &other.label) == (band.from, &band.label));
+            if !is_shared && left >= label_end {
+                let label = fitted(&band.label, MEASURE, self.width - left);
+                let at = (left + 3.0, floor - self.data_height() + ROW / 2.0);
+                write(items, "health-title", at, &label, Anchor::Start);
+                label_end = left + label_width(&label);
+            }
         }
     }
 
