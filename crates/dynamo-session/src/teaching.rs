@@ -1,6 +1,6 @@
 //! Lessons as they are read, graded, presented and written.
 //!
-//! [`Teaching`] owns what Undo leaves alone: the grades, the presentation and an author's reminders.
+//! `Teaching` owns what Undo leaves alone: the grades, the presentation and an author's reminders.
 //! Where the reader is in a lesson belongs to the document (`Study`).
 //!
 //! | File | Has |

@@ -124,11 +124,11 @@ fn a_side_of_a_partition_can_have_several_zones_and_single_nodes() {
                  client-zones=\"West: c1, south: c2\"";
     let applied = |lines: &str| {
         let run = run(setup, lines);
-        let commands = run.trace().iter().filter_map(|(_, record)| match &record.event {
+        let mut commands = run.trace().iter().filter_map(|(_, record)| match &record.event {
             TraceEvent::CommandApplied { command, .. } => Some(command.to_string()),
             _ => None,
         });
-        commands.last().expect(lines)
+        commands.next_back().expect(lines)
     };
     for (lines, expected) in [
         ("partition zone West from zone north zone south", "cut n3 c1 from n1 n2 n4 c2"),

@@ -278,7 +278,6 @@ mod tests {
             key: String::new(),
             value: "x".repeat(5000),
             options: RequestOptions { w: "4".into(), ..RequestOptions::default() },
-            ..OperationForm::default()
         };
         let errors = command(wrong, Verb::Put).unwrap_err();
         assert_eq!(errors.key.as_deref(), Some("Enter a key, such as cart."));

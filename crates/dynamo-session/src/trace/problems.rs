@@ -153,7 +153,7 @@ fn rounded(end: Time) -> String {
     let seconds = (end.as_micros() + 500_000) / 1_000_000;
     match seconds {
         0 => "less than a second".into(),
-        ..120 => format!("about {}", english::counted(seconds, "second")),
+        1..120 => format!("about {}", english::counted(seconds, "second")),
         _ => format!("about {} minutes", (seconds + 30) / 60),
     }
 }
