@@ -94,3 +94,14 @@ fn too_few_samples_give_an_upper_bound_in_every_run_and_say_so() {
     assert_eq!(bounds(&[many, few.clone()]), (2, true));
     assert_eq!(bounds(&[few]), (1, true));
 }
+
+#[test]
+fn the_last_write_loses_others_across_a_partition_and_siblings_lose_none() {
+    let lost = |versions: &str| {
+        let lines = "at 0s workload clients=2 rate=80 reads=0.9 keys=5 length=3s\n\
+                     at 1s cut n1 n2 n5 c1 from n3 n4 c2\nat 2500ms heal";
+        timeline(&play(&format!("nodes=5 versions={versions}"), lines)).1.lost_writes.count
+    };
+    assert_eq!(lost("dotted"), 0);
+    assert!(lost("lww") > 0);
+}

@@ -95,17 +95,17 @@ journey("a lesson is embedded at this step or its first, and keeps its title fro
 });
 
 journey("with controls=time a reader cannot heal or cut the network", { hash: "?embed#open=two-halves-of-a-cluster" }, async ({ page, url }) => {
-  const heal = page.locator('[data-id="stop.cut"]').first();
-  for (const name of ["two-halves-of-a-cluster", "sloppy-against-strict"]) {
-    await page.goto(url.replace(/open=.*/, `open=${name}&mode=keys`));
+  for (const [name, cut] of [["two-halves-of-a-cluster", '[data-id="stop.cut"]'], ["sloppy-against-strict", ".strip-tile.cut-off"]]) {
+    const heal = page.locator(cut).first();
+    await page.goto(url.replace(/open=.*/, `open=${name}`));
     await page.waitForFunction((name) => dynamo.text().toLowerCase().replaceAll(" ", "-").includes(name), name);
     const before = await text(page);
     const [, time, unit] = before.match(/^at ([\d.]+)(m?s) cut/m);
     await page.evaluate((micros) => dynamo.seek(micros), time * (unit === "s" ? 1e6 : 1e3) + 1_000);
     await heal.waitFor({ state: "attached" });
-    assert.equal(await page.locator('.heal, .heal-word, [data-id="stop.cut"]').filter({ visible: true }).count(), 0);
+    assert.equal(await page.locator('.heal, .heal-word, [data-id="stop.cut"], .strip-power').filter({ visible: true }).count(), 0);
     await heal.dispatchEvent("click");
-    for (const key of ["x", "c"]) await onRing(page, "n1").press(key);
+    for (const key of ["x", "c"]) await onRing(page, "n1").or(page.locator('.strip [data-id="node.n1"]')).first().press(key);
     await settled(page);
     assert.deepEqual([await text(page), await page.locator(".hand").count()], [before, 0]);
   }

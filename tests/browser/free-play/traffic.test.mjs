@@ -55,8 +55,8 @@ journey("traffic keeps playing through a crash, in its own mode and in All keys"
   await page.locator(".stage").getByText(/^\d+ of \d+ keys/).first().waitFor();
   assert.match(await cards(page), /\d+ keys/);
   await page.locator('[data-id="stop.key.k2"]').dispatchEvent("click");
-  await page.getByRole("radio", { name: "One key" }).check();
-  await page.locator(".stage").getByText("1st replica").waitFor();
+  await page.locator(".stage").getByText("2nd replica").waitFor();
+  await expect(page.locator("#put-key")).toHaveValue("k2");
   await traffic.click();
   assert.match(await text(page), /workload .* length=unlimited\n# \[step mode=keys view=traffic\]\n.* crash n2\n.* workload off\n/);
   assert.equal(await traffic.getAttribute("aria-checked"), "false");
@@ -80,6 +80,11 @@ journey("a slider applies when it is released, and its field takes a typed value
   await reads.press("Enter");
   await expect(reads).toHaveValue("12.5%");
   assert.deepEqual((await text(page)).match(/rate=\S+ reads=\S+/g), ["rate=1 reads=0.9", "rate=1 reads=0.125"]);
+  await reads.fill("120");
+  await reads.press("Enter");
+  await page.reload();
+  await settled(page);
+  await expect(reads).toHaveValue("12.5%");
 });
 
 journey("a field under More follows the workload again once it is applied", { hash: "#free&mode=traffic" }, async ({ page }) => {
@@ -117,7 +122,7 @@ journey("named data centres are boxes, and the figures say which one fails", { h
 
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
   await button(page, "Copy").click();
-  await page.getByText("The slide is copied.").waitFor();
+  await page.getByText("Copied as an image, for a slide.").waitFor();
   const size = await page.evaluate(async () => {
     const { width, height } = await createImageBitmap(await (await navigator.clipboard.read())[0].getType("image/png"));
     return [width, height];
@@ -167,6 +172,17 @@ for (const [screen, options] of [["a wide screen", {}], ["a phone", PHONE]]) {
   });
 }
 
+journey("Why? returns to Traffic after a reload too", { hash: "#free&mode=traffic" }, async ({ page }) => {
+  await open(page, OUTAGE);
+  await seek(page, 14e6);
+  await page.getByRole("radio", { name: "Traffic" }).check();
+  await totals(page).getByRole("row", { name: /^Stale reads/ }).getByRole("button").click();
+  await card(page).waitFor();
+  await page.reload();
+  await button(page, "Back to Traffic").click();
+  await expect(strip(page)).toBeVisible();
+});
+
 journey("a fault's band counts its duration, and then the whole run", { hash: "#free" }, async ({ page }) => {
   await open(page, OUTAGE);
   await seek(page, 12e6);
@@ -190,7 +206,7 @@ journey("the chart exports as SVG and as CSV with the same totals", { hash: "#fr
   };
   const rows = (await save("Save CSV")).trim().split("\n").slice(1).map((line) => line.split(","));
   const requests = rows.flatMap((row) => row.slice(2, 5)).reduce((sum, count) => sum + Number(count), 0);
-  await totals(page).getByText(new RegExp(`^${requests.toLocaleString("en").replace(",", ",?")} requests in all`)).waitFor();
+  await totals(page).getByText(new RegExp(`^${requests.toLocaleString("en")} requests in all`)).waitFor();
   const svg = await save("Save SVG");
   const errors = await page.evaluate((svg) => new DOMParser().parseFromString(svg, "image/svg+xml").querySelectorAll("parsererror").length, svg);
   assert.ok(errors === 0 && svg.includes(">partition</text>") && !/(fill|stroke)=""/.test(svg), svg);

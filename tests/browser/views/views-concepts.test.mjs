@@ -78,7 +78,7 @@ for (const [step, texts, micros] of [
   ["what-a-vector-clock-knows&step=7", ["P and Q are concurrent", "[Sx:2, Sy:1, Sz:1]"]],
   ["one-coordinator-two-clients&step=4", ["Lost update: replaces A", /^dot\sn1:2, context\s\[\]$/, "returned 2 siblings"]],
   ["one-difference-among-many-keys&step=5", ["One root differed", "B replaces A", /^had A/]],
-  ["r-plus-w-and-still-stale&step=6", [/^Strict quorum$/, /^[1-9]\d% stale$/, /^[1-9]\d% failed$/]],
+  ["r-plus-w-and-still-stale&step=6", [/^Strict quorum$/, /^[1-9]\d stale$/, /^[1-9]\d\d failed$/, /^Failed requests/, /^Stale reads/]],
   ["one-request-in-a-thousand&step=3", [/^n3 responded$/, /^23 ms$/, /^4\.3 ms$/]],
   ["two-writers-two-values&step=4", [/^context: A$/, /^c3 has the context/]],
   ["one-request-in-a-thousand&step=4", [/^p99\.9 \d\d ms$/, /^median 4/, /^Mean 4/]],

@@ -231,8 +231,8 @@ fn is_there(line: &str) -> bool {
 /// The content of all fields on the page.
 fn typed() -> Option<String> {
     // The fields of steps and dialogs are left out: they edit a document, which may have changed
-    // by the time they are restored.
-    let selector = ".page :is(input, select, textarea)[id]:not(.steps *, dialog *)";
+    // by the time they are restored. So are those of sliders, which show what the run has.
+    let selector = ".page :is(input, select, textarea)[id]:not(.steps *, dialog *, .slider *)";
     let fields = document()?.query_selector_all(selector).ok()?;
     let field = |index| {
         let field = fields.item(index)?.dyn_into::<web_sys::Element>().ok()?;

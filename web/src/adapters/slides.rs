@@ -18,7 +18,7 @@ use crate::state::store::Dispatch;
 /// Pixels of a PNG for a unit of the slide, which makes it 1920 by 1080.
 const FINENESS: f64 = 1.5;
 
-const COPIED: &str = "The slide is copied.";
+const COPIED: &str = "Copied as an image, for a slide.";
 const NOT_COPIED: &str = "The browser did not allow copying an image. Share has it as a file.";
 
 /// The slide as an SVG file in the page's colours. `diagram` is the picture of the open view.

@@ -21,6 +21,10 @@ const MEASURE: f64 = FONT * 0.9;
 const ROW: f64 = 15.0;
 /// The space that keeps the data of a lane clear of the legends around it.
 const GAP: f64 = 4.0;
+/// From the left edge of a legend's swatch to its text.
+const SWATCH_ROOM: f64 = 13.0;
+/// Between two entries of a legend.
+const ENTRY_GAP: f64 = 8.0;
 /// The height of a lane that has no space to spare.
 const LOW_LANE: f64 = 22.0;
 /// The height of the time axis.
@@ -216,11 +220,16 @@ impl HealthChart<'_> {
         let counted = |outcome: usize, word| {
             format!("{} {word}", english::thousands(run.total.counts[outcome]))
         };
-        let legend = [
+        let mut legend = [
             (classes[2], counted(2, "failed")),
             (classes[1], counted(1, "stale")),
             (classes[0], "ok".into()),
         ];
+        // Where only one entry fits, it names what has gone wrong.
+        let needed: f64 = legend[..2].iter().map(|(_, name)| entry_width(name)).sum();
+        if run.total.counts[2] == 0 && title_end + GAP + needed + ENTRY_GAP > self.width {
+            legend.swap(0, 1);
+        }
         self.paint_legend(&legend, (title_end, self.title_height(lane)), items);
     }
 
@@ -233,13 +242,13 @@ impl HealthChart<'_> {
     ) {
         let mut right = self.width;
         for (class, name) in legend {
-            let start = right - text_width(name, MEASURE) - 13.0;
+            let start = right - entry_width(name);
             if start < left + GAP {
                 break;
             }
             add(items, class, Shape::Path { d: rectangle(start, y - 4.5, 9.0, 9.0) });
-            write(items, "chart-text", (start + 13.0, y), name, Anchor::Start);
-            right = start - 8.0;
+            write(items, "chart-text", (start + SWATCH_ROOM, y), name, Anchor::Start);
+            right = start - ENTRY_GAP;
         }
     }
 
@@ -259,6 +268,11 @@ impl HealthChart<'_> {
         let wrong = nearest(REACH, &example).filter(|_| lane != self.runs.len());
         wrong.or_else(|| nearest(0.0, &|it| it.slowest.map(|(_, event)| event)))
     }
+}
+
+/// The width of an entry of the legend.
+fn entry_width(name: &str) -> f64 {
+    SWATCH_ROOM + text_width(name, MEASURE)
 }
 
 /// The chart as a standalone file. `theme` gives the value of a colour of `tokens.css`.

@@ -124,9 +124,9 @@ impl FigureCell {
 fn requests(timelines: &[&Timeline]) -> String {
     let mut counts: Vec<_> = timelines.iter().map(|timeline| timeline.total.requests()).collect();
     counts.dedup();
-    let last = english::counted(counts.pop().unwrap_or(0), "request");
-    let others = counts.into_iter().map(|count| english::thousands(count) + " and ");
-    others.chain([last]).collect()
+    let noun = if counts == [1] { "request" } else { "requests" };
+    let numbers: Vec<String> = counts.into_iter().map(english::thousands).collect();
+    format!("{} {noun}", numbers.join(" and "))
 }
 
 /// The headline of an outcome, and below it who is affected.

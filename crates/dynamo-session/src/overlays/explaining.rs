@@ -24,7 +24,7 @@ use crate::trace::stops;
 pub(super) struct OpenWhy {
     pub asked: Asked,
     pub before: BeforeWhy,
-    mode_before: Mode,
+    pub mode_before: Mode,
     /// Only an explanation of a workload's request changes the key in focus.
     focus_change: Option<FocusChange>,
 }

@@ -1,5 +1,6 @@
 //! The open "Why?" in a form that outlasts its run.
 
+use dynamo_analysis::overview::Mode;
 use dynamo_core::RequestId;
 use dynamo_sim::Moment;
 
@@ -28,6 +29,8 @@ pub(crate) struct StoredWhy {
     pub asked_at: Option<Moment>,
     /// The moment up to which it describes the run, if that is another one.
     pub until: Option<Moment>,
+    /// The mode that closing it returns to, if that is not One key.
+    pub mode_before: Option<Mode>,
 }
 
 impl StoredWhy {
@@ -51,6 +54,7 @@ impl StoredWhy {
             moment: Some(asked.moment),
             asked_at: Some(asked_at),
             until: Some(asked.until).filter(|until| *until != asked_at),
+            mode_before: Some(open.mode_before).filter(|mode| *mode != Mode::Key),
         })
     }
 
@@ -98,7 +102,8 @@ impl Overlays {
         };
         let steps = why::answer(run, selection.focus.as_ref(), Some(&asked))?.answer.steps().len();
         asked.step = stored.step.filter(|step| *step < steps);
-        self.open_why(selection, asked, BeforeWhy { moment: asked_at, was_live });
+        let open = self.open_why(selection, asked, BeforeWhy { moment: asked_at, was_live });
+        open.mode_before = stored.mode_before.unwrap_or(open.mode_before);
         Some(())
     }
 }

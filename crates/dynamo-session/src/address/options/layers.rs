@@ -1,5 +1,6 @@
 //! The options of an address that name the open layers. `docs/formats.md` lists those of links.
 
+use dynamo_analysis::overview::Mode;
 use dynamo_core::Key;
 use dynamo_sim::Moment;
 use dynamo_sim::history::PickName;
@@ -45,6 +46,7 @@ impl Layers {
             text.add("why-at", why.moment);
             text.add("why-until", why.until);
             text.add("why-from", why.asked_at);
+            text.add("why-mode", why.mode_before.map(Mode::name));
         }
         text.add("replay", self.replay.as_ref().map(WhatIf::packed));
         text.add("turn", self.turn.map(|turn| turn + 1));
@@ -79,6 +81,7 @@ fn read_position(why: &mut StoredWhy, name: &str, value: &str) -> Option<()> {
         "why-at" => why.moment = Some(moment(value)?),
         "why-until" => why.until = Some(moment(value)?),
         "why-from" => why.asked_at = Some(moment(value)?),
+        "why-mode" => why.mode_before = Some(Mode::named(value)?),
         _ => {}
     }
     Some(())

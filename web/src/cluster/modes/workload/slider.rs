@@ -62,6 +62,14 @@ pub(super) fn Slider(SliderProps { index, workload, on_apply }: &SliderProps) ->
     // The text while it is dragged or typed, or while it is wrong.
     let draft = use_state_eq(|| None::<String>);
     let error = use_state_eq(|| None::<String>);
+    // Undo, a seek or another run can change the value, which then replaces the text.
+    use_effect_with(spec.value(workload), {
+        let (draft, error) = (draft.setter(), error.setter());
+        move |_| {
+            draft.set(None);
+            error.set(None);
+        }
+    });
     let apply = {
         let (draft, error, on_apply) = (draft.setter(), error.setter(), on_apply.clone());
         move |typed: String| {
