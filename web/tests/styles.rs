@@ -13,12 +13,23 @@ fn the_exported_health_chart_paints_each_class_as_the_page_does() {
             _ => format!("health-{}", selector.replace('.', " ")),
         };
         let (property, token) = &attributes(&classes, &|name| name.into())[0];
-        if let Some((_, value)) = body.split_once(&format!(" {property}: var(")) {
+        // The rules for each curve are compared below.
+        if let Some((_, value)) = body.split_once(&format!(" {property}: var("))
+            && !value.starts_with("--curve")
+        {
             assert_eq!(value.split(')').next(), Some(&**token), "{classes}");
             compared += 1;
         }
     }
-    assert_eq!(compared, 11);
+    for rule in
+        css.lines().filter_map(|line| line.strip_prefix(":is(.health-line, .health-title)."))
+    {
+        let (curve, value) = rule.split_once(" { --curve: var(").expect("a curve's colour");
+        let (_, token) = &attributes(&format!("health-line {curve}"), &|name| name.into())[0];
+        assert_eq!(value.split(')').next(), Some(&**token), "{curve}");
+        compared += 1;
+    }
+    assert_eq!(compared, 13);
 }
 
 #[test]

@@ -89,7 +89,7 @@ for (const [step, texts, micros] of [
     await rendered(page);
     const floor = (await page.locator(".timebar").boundingBox()).y;
     for (const text of texts) {
-      const { x, y, width, height } = await page.locator(".view, .health, .stage-field:has(.bead, .crossed)").getByText(text).first().boundingBox();
+      const { x, y, width, height } = await page.locator(".view, .totals, .health, .stage-field:has(.bead, .crossed)").getByText(text).first().boundingBox();
       assert.ok(x + width <= 800 && y + height <= floor, `${text} ends at ${x + width}, ${y + height}`);
     }
   });

@@ -301,7 +301,8 @@ pub fn attributes(classes: &str, paint: &dyn Fn(&str) -> String) -> Vec<(&'stati
         "ok" => "--track",
         "median" | "first" => "--h0",
         "second" => "--h3",
-        "stale" | "replicas" => "--stale",
+        "stale" => "--stale",
+        "replicas" => "--warn",
         "failed" | "node" | "network" => "--bad",
         "change" | "health-period" => "--accent",
         "hints" => "--sibling",
@@ -312,7 +313,7 @@ pub fn attributes(classes: &str, paint: &dyn Fn(&str) -> String) -> Vec<(&'stati
     let is_line = has("health-line") || has("chart-grid");
     let optional = [
         (is_line, "fill", "none"),
-        (has("health-line"), "stroke-width", "1.75"),
+        (has("health-line"), "stroke-width", "2"),
         (has("health-line"), "stroke-linecap", "round"),
         (has("health-line") && has("slowest"), "stroke-dasharray", "2 4"),
         (has("health-band"), "opacity", if has("head") { "0.16" } else { "0.06" }),
