@@ -113,7 +113,7 @@ journey("a gallery has the full width, and draws only the pictures in view", { .
 
   await page.locator(".topic-examples > summary").first().click();
   await page.locator(".topic-examples a").first().click();
-  await page.locator(".twin-rings").waitFor();
+  await page.locator(".twin-rings, .traffic-stage").waitFor();
   // It plays, because every example starts with an empty ring.
   await page.waitForFunction(() => dynamo.moment().micros > 1e6);
 });

@@ -20,7 +20,7 @@ for (const [name, hash, scene] of SCENES) {
       await settled(page);
       for (const window of windows(seed, name + state, COUNT, name === "the tour" && state === "first screen")) {
         await resize(window);
-        const found = await page.evaluate(layoutFaults, action && hasRoom(window) ? [".stage-field", action] : []);
+        const found = await page.evaluate(layoutFaults, action && hasRoom(window) ? [".stage-field, .traffic-stage", action] : []);
         found.push(...await page.evaluate(typeFaults));
         const { width, height, font, size, touch } = window;
         faults.push(...found.map((it) => `${state}, ${width}×${height} ${font} ${size} px${touch ? " touch" : ""}: ${it}`));

@@ -387,6 +387,8 @@ journey("a load shows how long its requests take", { hash: "#free", frame: 0 }, 
   await trafficMode(page);
   await page.getByLabel("Delete fraction").fill("0.5");
   await button(page, "Apply").click();
+  await page.locator("#load-reads").fill("50");
+  await page.locator("#load-reads").press("Enter");
   await seek(page, 5_000_000);
   await page.getByRole("radio", { name: "All keys" }).check();
   await page.getByRole("img", { name: /^Histogram of the latency. median/ }).waitFor();

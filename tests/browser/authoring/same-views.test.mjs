@@ -68,13 +68,13 @@ for (const [name, clicks] of Object.entries(CLICKS)) {
   });
 }
 
-journey("an author sees an exercise's controls, and chooses among the four modes", FREE, async ({ page }) => {
+journey("an author sees an exercise's controls, and chooses among the five modes", FREE, async ({ page }) => {
   await mode(page, "Merkle");
   for (const click of CLICKS.Merkle) await perform(page, click);
   await tool(page, "Edit steps");
   await list(page).getByRole("radio", { name: "Do it themselves" }).check();
   await expect(list(page).locator(".step-controls")).toContainText("Repair");
-  await expect(page.locator("#step-mode option")).toHaveText(Object.keys(CLICKS));
+  await expect(page.locator("#step-mode option")).toHaveText(["One key", "All keys", "Traffic", "Merkle", "Gossip"]);
   await expect(page.locator("#step-mode")).toHaveValue("merkle");
   await list(page).getByRole("radio", { name: "Students watch" }).check();
   await button(list(page), "Share").click();

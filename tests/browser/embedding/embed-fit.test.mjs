@@ -46,7 +46,9 @@ async function walk([fragments, end]) {
     if (isNarrowQuestion) await until(`${where}: an option is out of view`, () => options.every(isInView) || one(".more-below"));
     const view = one(".views.is-staged");
     if (view && !isInView(view)) fault("the view is cut");
-    if (!field && (!view || one(".lesson-goal"))) fault("there is no ring");
+    const traffic = one(".traffic-stage");
+    if (traffic && !isInView(traffic)) fault("the picture of Traffic is cut");
+    if (!field && !traffic && (!view || one(".lesson-goal"))) fault("there is no ring");
     for (const ring of field ? document.querySelectorAll(".stage-field") : []) {
       const box = ring.getBoundingClientRect();
       if (!isInView(ring) || Math.min(box.width, box.height) < 150) fault(`the ring has ${box.width} by ${box.height}`);

@@ -1,4 +1,4 @@
-// The four modes of free play. What their runs show is tested in `dynamo-session`.
+// The five modes of free play. What their runs show is tested in `dynamo-session`.
 import { expect } from "../helpers/expect.mjs";
 import { journey } from "../helpers/journey.mjs";
 import { button, cleanInBothThemes, rested } from "../helpers/page.mjs";

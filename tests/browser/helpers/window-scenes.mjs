@@ -44,7 +44,7 @@ async function freePlay(page, look) {
   await more(page);
   await page.getByRole("switch", { name: "Traffic" }).click();
   await seek(page, 8_000_000);
-  await look("traffic", ".quick-faults button, .is-column .slider input");
+  await look("traffic", ".quick-faults button, .is-column button[role=switch][aria-checked=true]:not(.switch)");
 }
 
 async function merge(page, look) {

@@ -76,7 +76,7 @@ journey("no answer comes before its run or its prediction, and an embed stores o
   assert.deepEqual(await page.evaluate(() => Object.keys(sessionStorage).filter((key) => !key.startsWith("dynamo.embedded."))), []);
 });
 
-journey("a phone shows a task with its controls, both shares of a chart, and the review alone", { hash: "#free", ...PHONE }, async ({ page }) => {
+journey("a phone shows a task with its controls, both counts of a chart, and the review alone", { hash: "#free", ...PHONE }, async ({ page }) => {
   for (const step of ["a-node-joins&step=6", "one-coordinator-two-clients&step=5", "when-the-last-write-wins&step=5", "a-busy-friday&step=4"]) {
     await go(page, `lesson=${step}`);
     await rested(page);
@@ -97,7 +97,7 @@ journey("a phone shows a task with its controls, both shares of a chart, and the
   await go(page, "lesson=one-request-in-a-thousand&step=4");
   await expect(page.locator(".histogram")).toBeInViewport(WHOLE);
   await go(page, "lesson=r-plus-w-and-still-stale&step=6");
-  await expect(page.locator(".health").getByText(/% stale$/)).toHaveCount(2);
+  await expect(page.locator(".health").getByText(/^[1-9]\d+ (stale|failed)$/)).toHaveText([/stale/, /failed/]);
   await button(page, "Next").click();
   await page.getByText(" · 7 of 7").waitFor();
   await expect(page.locator(".stage, .timebar")).toHaveCount(0);

@@ -225,9 +225,10 @@ impl HealthChart<'_> {
             (classes[1], counted(1, "stale")),
             (classes[0], "ok".into()),
         ];
-        // Where only one entry fits, it names what has gone wrong.
+        // Where only one entry fits, it names what has gone wrong most often.
         let needed: f64 = legend[..2].iter().map(|(_, name)| entry_width(name)).sum();
-        if run.total.counts[2] == 0 && title_end + GAP + needed + ENTRY_GAP > self.width {
+        let [_, stale, failed] = run.total.counts;
+        if stale > failed && title_end + GAP + needed + ENTRY_GAP > self.width {
             legend.swap(0, 1);
         }
         self.paint_legend(&legend, (title_end, self.title_height(lane)), items);

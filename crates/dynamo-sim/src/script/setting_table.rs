@@ -118,7 +118,7 @@ pub static SETTINGS: &[SettingSpec] = &[
             raise “Replica timeout” and “Quorum timeout”.", "Not specified in the paper; default: lognormal-4ms-15ms."),
     setting!("zone-latency", zone_latency, Or("same", LATENCY), "constant-9ms",
         |it| Setting::ZoneLatency(it))
-        .about(Network, "Latency distribution across zones", "Replaces “Latency” for messages that \
+        .about(Network, "Latency across zones", "Replaces “Latency” for messages that \
             leave their zone: a distribution such as lognormal-40ms-60ms, or “same”.", "In the paper (section 4.6): data centres, no figures. Default: same."),
     setting!("latencies", latencies, custom(lists::rules, |rules| lists::show_rules(rules)),
         "write: constant-6ms")
@@ -146,7 +146,7 @@ pub static SETTINGS: &[SettingSpec] = &[
             "Added to the latency of every message between zones, unless their pair has its own.",
             "Default: 0s."),
     setting!("zone-delays", zone_delays, ZONE_DELAYS, "east west: 35ms")
-        .about(Network, "Added delay for each pair of zones",
+        .about(Network, "Added delay by zone pair",
             "One-way delays of single pairs, such as east west: 35ms, east south: 70ms.",
             "Empty by default."),
     setting!("disk-write", disk_write, DISK, "5ms")

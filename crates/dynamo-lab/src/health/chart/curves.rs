@@ -11,6 +11,8 @@ use crate::picture::time;
 
 /// The least distance between the labels of two lines.
 const LABEL_HEIGHT: f64 = 12.0;
+/// Between a label and what precedes it.
+const LABEL_GAP: f64 = 6.0;
 const WIDEST_LABEL: f64 = 120.0;
 
 type Reading = fn(&Interval) -> Option<f64>;
@@ -75,7 +77,7 @@ impl HealthChart<'_> {
         let values =
             curves.iter().flat_map(|curve| curve.run.intervals.iter().filter_map(curve.reading));
         let scale = scale(values.fold(0.0, f64::max), &show);
-        self.paint_frame(lane, ("health-title", title), &scale, items);
+        let title_end = self.paint_frame(lane, ("health-title", title), &scale, items);
         let floor = self.top(lane + 1);
         let mut ends = Vec::new();
         for curve in curves {
@@ -100,21 +102,39 @@ impl HealthChart<'_> {
             add(items, &format!("health-line {}", curve.class), Shape::Path { d });
             ends.extend(end.map(|end| (end, curve)));
         }
-        self.paint_labels(ends, floor, items);
+        self.paint_labels(ends, floor, title_end, items);
     }
 
     /// A label follows its line, or stands above its end where the axis has no room left.
-    fn paint_labels(&self, mut ends: Vec<(Point, &Curve<'_>)>, floor: f64, items: &mut Vec<Item>) {
+    fn paint_labels(
+        &self,
+        mut ends: Vec<(Point, &Curve<'_>)>,
+        floor: f64,
+        title_end: f64,
+        items: &mut Vec<Item>,
+    ) {
         ends.sort_by(|(one, _), (other, _)| other.y.total_cmp(&one.y));
         let mut lowest_free = floor - LABEL_HEIGHT / 2.0;
         for (end, curve) in ends {
             let label = fitted(&curve.label, MEASURE, WIDEST_LABEL);
-            let (x, y, anchor) = match end.x + 6.0 + text_width(&label, MEASURE) <= self.width {
-                true => (end.x + 6.0, end.y, Anchor::Start),
-                false => (self.width, end.y - LABEL_HEIGHT * 0.75, Anchor::End),
+            let label_width = text_width(&label, MEASURE);
+            let (left, y) = match end.x + LABEL_GAP + label_width <= self.width {
+                true => (end.x + LABEL_GAP, end.y),
+                false => (self.width - label_width, end.y - LABEL_HEIGHT * 0.75),
             };
             let y = y.min(lowest_free);
-            write(items, &format!("health-title {} label", curve.class), (x, y), &label, anchor);
+            // In a low lane a label reaches the title's line, and then stands after the title.
+            let is_beside_title = y < floor - self.data_height() + LABEL_HEIGHT / 2.0;
+            let left = if is_beside_title { left.max(title_end + LABEL_GAP) } else { left };
+            if left + label_width > self.width + 1.0 {
+                continue;
+            }
+            let class = format!("health-title {} label", curve.class);
+            let (x, anchor) = match left + label_width < self.width - 1.0 {
+                true => (left, Anchor::Start),
+                false => (self.width, Anchor::End),
+            };
+            write(items, &class, (x, y), &label, anchor);
             lowest_free = y - LABEL_HEIGHT;
         }
     }
