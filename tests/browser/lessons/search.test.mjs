@@ -125,7 +125,7 @@ journey("a card has its topic's section, chapter, lessons and folded examples, w
   await tab.close();
   await expect(page).toHaveURL(/#page=lessons$/);
   await go(page, "page=examples");
-  await expect(page.locator(".topic-examples a:visible")).toHaveCount(15);
+  await expect(page.locator(".topic-examples a:visible")).toHaveCount(16);
   await card.getByRole("link", { name: "What if the replicas are down?" }).click();
   await expect(page.getByRole("heading", { name: "What if the replicas are down?" })).toBeInViewport();
 });

@@ -40,7 +40,7 @@ async function newerStyles(code) {
 }
 
 // The page has a fallback for each of these.
-const DETECTED = ["checkVisibility", "startViewTransition"];
+const DETECTED = ["ClipboardItem", "checkVisibility", "startViewTransition"];
 
 // Returns a function that lists what is too new in a script.
 function scriptLinter() {
@@ -48,8 +48,8 @@ function scriptLinter() {
   const config = {
     plugins: { compat },
     languageOptions: { ecmaVersion: YEAR, globals: globals.browser },
-    // Its two callers fall back to `getClientRects`.
-    settings: { browsers: [QUERY], lintAllEsApis: true, polyfills: ["Element.checkVisibility"] },
+    // The callers of `checkVisibility` fall back to `getClientRects`, and Copy points to the file in Share.
+    settings: { browsers: [QUERY], lintAllEsApis: true, polyfills: ["Element.checkVisibility", "ClipboardItem"] },
     rules: { "compat/compat": "error", ...newerApiRules(versions, DETECTED) },
   };
   return (code) => new Linter().verify(code, config).map(({ message, line, column }) => `${message} ${code.split("\n")[line - 1].slice(column - 1, column + 40)}`);

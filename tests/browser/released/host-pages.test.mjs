@@ -29,7 +29,7 @@ const IFRAMES = {
     await frame.getByRole("heading", { name: "Two halves of a cluster" }).waitFor();
     await frame.locator("#tab-replicas[aria-selected=true]").waitFor();
   },
-  comparison: (frame) => frame.locator(".twin-side").nth(1).waitFor(),
+  comparison: (frame) => expect(frame.locator(".totals-table:visible").first().getByRole("columnheader")).toHaveCount(2),
   lesson: (frame) => frame.locator(".lesson-place").getByText(/\b3 of 6/).waitFor(),
   practice: async (frame) => assert.match(await statement(frame), /\[n\d:\d/),
   captions: async (frame) => {
