@@ -35,7 +35,9 @@ async function walk([fragments, end]) {
     const fault = (what) => faults.add(`${where}: ${what}`);
     // The ring is drawn again once its new size has been reported.
     await until(where, () => !one(".stage-field") || isDrawn(one(".stage-field")));
-    const [embed, caption, field] = [".is-embed", one(".invitation") ? ".invitation" : ".caption", ".stage-field"].map(one);
+    // In a narrow frame, the headlines of Traffic take the place of its verdict.
+    const summary = one(".is-headlines")?.checkVisibility() ? ".is-headlines" : ".caption";
+    const [embed, caption, field] = [".is-embed", one(".invitation") ? ".invitation" : summary, ".stage-field"].map(one);
     if (!one(".timebar") || one(".merge")) return;
     if (embed.scrollHeight > embed.clientHeight || embed.scrollWidth > embed.clientWidth) fault("it scrolls");
     const options = [...document.querySelectorAll(".lesson-answers button:enabled")];
