@@ -65,7 +65,8 @@ fn text(class: &str, (x, y): (f64, f64), text: String, size: f64, anchor: Anchor
 impl Slide {
     /// The slide as an SVG document. Its looks come from the page's style sheets.
     pub fn svg(&self) -> String {
-        let (title, room) = (escaped(&self.title), WIDTH - 2.0 * MARGIN);
+        let title = escaped(&self.title);
+        let room = WIDTH - 2.0 * MARGIN;
         let mut svg = format!(
             "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"slide-image\" role=\"img\" width=\"{WIDTH}\" \
              height=\"{HEIGHT}\" viewBox=\"0 0 {WIDTH} {HEIGHT}\" aria-label=\"{title}\">\n<title>{title}</title>\n\

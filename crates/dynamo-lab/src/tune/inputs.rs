@@ -329,7 +329,8 @@ impl Inputs {
 
     /// A name or a pair that does not fit the data centres.
     fn wrong_geography(&self) -> Option<(TuneInput, String)> {
-        let (count, names) = (usize::from(self.data_centres), self.geography().names);
+        let count = usize::from(self.data_centres);
+        let names = self.geography().names;
         if self.names.len() > count {
             let most = english::counted(count, "name");
             return Some((

@@ -238,7 +238,8 @@ fn zones(inputs: &Inputs) -> String {
 
 /// What follows the number of nodes: ` in 3 data centres 40 ms apart`.
 fn distances(inputs: &Inputs) -> String {
-    let (count, geography) = (inputs.data_centres, inputs.geography());
+    let count = inputs.data_centres;
+    let geography = inputs.geography();
     let longest = geography.longest_delay();
     if count == 1 {
         String::new()

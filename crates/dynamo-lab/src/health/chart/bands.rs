@@ -98,13 +98,16 @@ impl HealthChart<'_> {
     /// Only those that the first run lacks need a label.
     fn paint_bands_of_second_run(&self, items: &mut Vec<Item>) {
         let [(_, first), (_, second)] = self.runs else { return };
-        let (top, floor) = (self.top(1), self.top(2));
+        let top = self.top(1);
+        let floor = self.top(2);
         let mut label_end = 0.0;
         for band in &second.bands {
             let left = self.x(band.from);
             let width = (self.x(band.until.unwrap_or(second.end)) - left).max(LEAST_BAR);
             add(items, class_of(band), Shape::Path { d: rectangle(left, top, width, floor - top) });
-            items.last_mut().into_iter().for_each(|item| item.title = Some(describe(band)));
+            if let Some(item) = items.last_mut() {
+                item.title = Some(describe(band));
+            }
             let is_shared = first
                 .bands
                 .iter()

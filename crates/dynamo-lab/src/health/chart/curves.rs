@@ -81,7 +81,9 @@ impl HealthChart<'_> {
         let floor = self.top(lane + 1);
         let mut ends = Vec::new();
         for curve in curves {
-            let (mut d, mut is_drawing, mut end) = (String::new(), false, None);
+            let mut d = String::new();
+            let mut is_drawing = false;
+            let mut end = None;
             for interval in &curve.run.intervals {
                 let value = (curve.reading)(interval);
                 if let Some(value) = value {

@@ -63,7 +63,8 @@ impl Table {
         for (column, (name, class)) in names.iter().zip(["first", "second"]).enumerate() {
             let name = english::capitalized(name);
             let (first, others) = name.split_once(", ").unwrap_or((&name, ""));
-            let (class, x) = (format!("health-title {class}"), self.edge(column, names.len()));
+            let class = format!("health-title {class}");
+            let x = self.edge(column, names.len());
             self.write(&class, (x, LINE / 2.0), &fitted(first, SMALL, COLUMN), 12.0);
             self.write(&class, (x, 1.5 * LINE), &fitted(others, SMALL, COLUMN), 12.0);
             self.bottom = 2.0 * LINE + 4.0;

@@ -58,7 +58,8 @@ impl Tally {
 
     /// The share of an outcome. It is 100% only if it has no exception.
     pub fn percent(&self, outcome: ClientOutcome) -> String {
-        let (count, candidates) = (self.count(outcome), self.candidates(outcome));
+        let count = self.count(outcome);
+        let candidates = self.candidates(outcome);
         match percent(count as f64 / candidates.max(1) as f64) {
             rounded if rounded == "100%" && count < candidates => ">99%".into(),
             rounded => rounded,
