@@ -16,6 +16,7 @@ mod browsers;
 mod changelog;
 mod chromium;
 mod dask;
+mod features;
 mod foreign;
 mod guide;
 mod javascript;
@@ -25,6 +26,7 @@ mod layers;
 pub const LINT: &[Step] = &[
     Step { name: "format", needs: None, run: |_| cargo("fmt --all --check").into() },
     Step { name: "layers", needs: None, run: |_| layers::check().into() },
+    Step { name: "features", needs: None, run: |_| features::check().into() },
     Step { name: "foreign", needs: None, run: |_| foreign::check().into() },
     Step { name: "changelog", needs: None, run: |_| changelog::check().into() },
     Step { name: "javascript", needs: None, run: |_| javascript::check().into() },
