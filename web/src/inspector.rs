@@ -1,6 +1,7 @@
 //! The inspector: details of the selection.
 
 mod client;
+pub(crate) mod data_centre;
 mod key;
 mod layout;
 pub(super) mod message;
@@ -25,6 +26,7 @@ pub(crate) fn Inspector(props: &PanelProps) -> Html {
         Pick::Node(id) => node::inspect(shown, dispatch, id, &open),
         Pick::Key(of) => key::inspect(shown, dispatch, &of),
         Pick::Client(id) => client::inspect(shown, dispatch, id),
+        Pick::DataCentre(zone) => data_centre::inspect(shown, dispatch, &zone),
         // It has the same panel as "Why?".
         Pick::Request(_) => Html::default(),
         Pick::Message(id) => message::inspect(shown, dispatch, id),

@@ -25,7 +25,7 @@ use dynamo_analysis::compare::Aspect;
 use dynamo_analysis::overview::Mode;
 use dynamo_analysis::pick::Pick;
 use dynamo_scene::difference_marks::marks;
-use dynamo_scene::layout::Size;
+use dynamo_scene::layout::{Size, has_boxes};
 use dynamo_session::shown::ring_data::{Frame, RingData};
 use dynamo_sim::{Command, View};
 use gestures::Gestures;
@@ -91,7 +91,7 @@ impl PartialEq for StageProps {
 pub(crate) fn Stage(props: &StageProps) -> Html {
     let field = use_node_ref();
     let gestures = &use_gestures(props, &field);
-    let Gestures { sight, frame, hand, is_drawn_on, .. } = &**gestures;
+    let Gestures { sight, frame, hand, has_boxes, is_drawn_on, .. } = &**gestures;
     let drawn = sight.drawn();
     let class = classes!(
         "stage-field",
@@ -101,14 +101,14 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
     );
     html! {
         <div class="stage-frame">
-        if hand.is_out { { hand_bar(&sight.view, hand) } }
+        if hand.is_out { { hand_bar(&sight.view, hand, *is_drawn_on) } }
         <div
             ref={field}
             {class}
             role="group"
             // Can have the keyboard focus, so that Escape works while a line is drawn.
             tabindex="-1"
-            aria-label={label(&drawn, props.name.as_deref())}
+            aria-label={label(&drawn, *has_boxes, props.name.as_deref())}
             data-nodes={drawn.nodes.len().to_string()}
             onpointerdown={gestures.on(Gestures::pointer_down)}
             onpointermove={gestures.on(Gestures::pointer_move)}
@@ -135,10 +135,12 @@ fn use_gestures(props: &StageProps, field: &NodeRef) -> Rc<Gestures> {
     let sight = RingData { magnifier, has_links: true, ..props.sight.clone() };
     let size = sight.layout(*use_memo(measured, |measured| zoom::scene_size(*measured)));
     let hand = use_hand(props.cutting, size, props.on_cutting.clone(), props.on_command.clone());
+    let has_boxes = has_boxes(&sight.drawn(), size);
     Rc::new(Gestures {
         sight,
+        has_boxes,
         frame: Frame { size, has_power: props.has_power },
-        is_drawn_on: props.is_drawn_on || hand.is_out,
+        is_drawn_on: (props.is_drawn_on || hand.is_out) && !has_boxes,
         hand,
         field: field.clone(),
         press: use_mut_ref(|| None),
@@ -157,10 +159,11 @@ fn differences(sight: &RingData, size: Size, aspects: &[Aspect]) -> Html {
 }
 
 /// The whole stage in a sentence, for screen readers.
-fn label(view: &View, name: Option<&str>) -> String {
+fn label(view: &View, has_boxes: bool, name: Option<&str>) -> String {
     let up = view.nodes.values().filter(|node| node.is_up()).count();
     let all = view.nodes.len();
     let cut = if view.links.cuts.is_empty() { "" } else { ", the network is partitioned" };
     let name = name.map(|name| format!(" of “{name}”")).unwrap_or_default();
-    format!("The ring{name}: {up} of {all} nodes are up{cut}")
+    let subject = if has_boxes { "The data centres" } else { "The ring" };
+    format!("{subject}{name}: {up} of {all} nodes are up{cut}")
 }

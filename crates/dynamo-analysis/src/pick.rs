@@ -1,6 +1,6 @@
 //! What can be picked in one face of a run and is marked in all.
 
-use dynamo_core::{ClientId, Key, NodeId, RequestId};
+use dynamo_core::{ClientId, Key, NodeId, RequestId, Zone};
 use dynamo_sim::history::PickName;
 use dynamo_sim::trace::EventId;
 
@@ -17,6 +17,8 @@ pub enum Pick {
     Message(EventId),
     /// A client's operation.
     Request(RequestId),
+    /// A data centre.
+    DataCentre(Zone),
 }
 
 impl Pick {
@@ -29,6 +31,8 @@ impl Pick {
             Pick::Key(_) => None,
             Pick::Message(event) => PickName::new(&format!("m{}", event.0)),
             Pick::Request(request) => PickName::new(&format!("{request}")),
+            // A name cannot have an underscore, and a zone cannot have a dot.
+            Pick::DataCentre(zone) => PickName::new(&format!("z{zone}").replace('_', ".")),
         }
     }
 
@@ -42,6 +46,7 @@ impl Pick {
         match kind {
             "n" => number.parse().ok().map(|number| Pick::Node(NodeId(number))),
             "m" => number.parse().ok().map(|number| Pick::Message(EventId(number))),
+            "z" => dynamo_sim::script::zone(&number.replace('.', "_")).map(Pick::DataCentre),
             "c" => match number.split_once('.') {
                 None => number.parse().ok().map(|number| Pick::Client(ClientId(number))),
                 Some((client, operation)) => {
@@ -69,12 +74,13 @@ mod tests {
             Pick::Key(key.clone()),
             Pick::Message(EventId(123)),
             Pick::Request(request),
+            Pick::DataCentre(Zone::new("us-east_1").unwrap()),
         ] {
             let name = pick.name(Some(&key)).unwrap();
             assert_eq!(Pick::named(&name, Some(&key)), Some(pick));
         }
         assert_eq!(Pick::Key(key.clone()).name(None), None);
-        for nothing in ["key", "x3", "n", "n-3", "c1.2.3", "m99999999999"] {
+        for nothing in ["key", "x3", "z", "n", "n-3", "c1.2.3", "m99999999999"] {
             assert_eq!(Pick::named(&PickName::new(nothing).unwrap(), None), None, "{nothing}");
         }
     }

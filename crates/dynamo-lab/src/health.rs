@@ -74,6 +74,13 @@ impl Interval {
         }
     }
 
+    /// Adds the latencies of other requests.
+    fn add_latencies(&mut self, other: &Interval) {
+        self.latencies.add(&other.latencies);
+        self.waited += other.waited;
+        self.slowest = self.slowest.max(other.slowest);
+    }
+
     /// The mean latency in microseconds.
     pub fn mean(&self) -> f64 {
         self.waited as f64 / self.latencies.total().max(1) as f64

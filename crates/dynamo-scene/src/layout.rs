@@ -5,12 +5,14 @@
 //! level of detail, ring and nodes -> clients -> regions of a partition -> (tiles) -> ways
 //! ```
 //!
+//! Two or three data centres have a placement of their own in One key: see `boxes.rs`.
 //! The ring and the nodes depend only on the size and the membership, and with a lens on its key.
 //! Clients that have [`Seats`] keep them wherever a partition lets them.
 //! A smaller picture shows less detail, and its text keeps its size.
 
 pub(crate) mod area;
 mod arrange;
+pub(crate) mod boxes;
 mod clients;
 pub(crate) mod detail;
 mod lens;
@@ -77,7 +79,15 @@ pub struct Lens {
 
 /// The nodes that have given their room to those of a key, clockwise.
 pub fn small_nodes(view: &View, size: Size) -> Vec<NodeId> {
-    lens::place(view, size).1.small
+    match boxes::place(view, size) {
+        Some(plan) => plan.emphasis.small,
+        None => lens::place(view, size).1.small,
+    }
+}
+
+/// Whether a view is drawn as the boxes of its data centres, and not as a ring.
+pub fn has_boxes(view: &View, size: Size) -> bool {
+    boxes::place(view, size).is_some()
 }
 
 impl Size {
@@ -195,7 +205,7 @@ pub struct Spot {
     pub angle: f64,
 }
 
-/// Where the nodes and clients are in a scene of the default size.
+/// Where the nodes and clients are on a ring of the default size.
 #[derive(Clone, Debug)]
 pub struct Layout {
     /// The places of the nodes.
@@ -217,7 +227,7 @@ pub struct Layout {
 impl Layout {
     /// The places for what a view holds.
     pub fn of(view: &View) -> Self {
-        let (plan, widest) = (plan::Plan::of(view, Size::default()), Detail::Large.size().0);
+        let (plan, widest) = (plan::Plan::on_ring(view, Size::default()), Detail::Large.size().0);
         let port = |client: &ClientId| Some((*client, plan.port((*client).into())?.at));
         let narrowest = plan.clients.values().map(|it| it.area.width).fold(widest, f64::min);
         Layout {

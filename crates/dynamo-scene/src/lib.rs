@@ -31,6 +31,8 @@
 pub mod badges;
 mod canvas;
 #[doc(hidden)]
+pub mod centre_link;
+#[doc(hidden)]
 pub mod chart;
 #[doc(hidden)]
 pub mod difference_marks;

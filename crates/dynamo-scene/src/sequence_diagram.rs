@@ -4,6 +4,7 @@
 //! `read.rs` selects the events, and `paint.rs` draws them. Between the two, `page.rs` fits whole
 //! requests into a size.
 
+mod groups;
 mod marks;
 mod page;
 mod paint;

@@ -7,7 +7,8 @@
 //! | What | Where |
 //! |---|---|
 //! | what to show; text, chips and free room | `parts` |
-//! | ranges, keys, the walk from the focused key, sides and zones | `ring` |
+//! | ranges, keys, the walk from the focused key, and sides | `ring` |
+//! | data centres, which take the place of the ring | `boxes.rs` |
 //! | messages, the lines that they leave, and transfers | `messages` |
 //! | what nodes and clients say, and how that fits on a tile | `tiles` |
 //! | All keys and Gossip | `overview` |
@@ -18,6 +19,7 @@
 //! | what can be selected, and what a selection shows | `stops.rs`, `power.rs`, `selection.rs`, `overlap.rs` |
 
 mod board;
+mod boxes;
 mod changes;
 mod gestures;
 mod headline;
@@ -61,6 +63,7 @@ pub use gestures::lasso::{Lasso, NoCut, Stops, cut_off, lasso, marks};
 pub use messages::crowd::{in_crowd, is_crowd};
 pub use messages::held::{GET_THROUGH, RELEASE};
 pub use parts::symbols::{SYMBOL, symbol};
+pub(crate) use parts::text::SMALLEST;
 pub use parts::text::{fitted, text_width};
 pub use power::{POWER, REACH_SUFFIX};
 pub use scale::{MORE_NODES, ONE_TOKEN, SCALE};
@@ -79,7 +82,8 @@ pub const LAYERS: [Layer; 6] =
 /// A part of the stage; its parts change together.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Layer {
-    /// The regions, ranges and keys, and the line of the walk. It seldom changes: see [`is_same_ring`].
+    /// The regions, ranges and keys, and the line of the walk; or else the boxes of the data centres.
+    /// It seldom changes: see [`is_same_ring`].
     Ring,
     /// The nodes, and the cuts and ways between them.
     Nodes,
@@ -99,6 +103,9 @@ pub fn is_same_ring(one: &View, other: &View) -> bool {
     one.ring == other.ring
         && one.links == other.links
         && one.founding == other.founding
+        && one.settings.zone_latency == other.settings.zone_latency
+        && one.newest().history.len() == other.newest().history.len()
+        && one.newest().pending.is_some() == other.newest().pending.is_some()
         && one.nodes.keys().eq(other.nodes.keys())
         && one.clients.keys().eq(other.clients.keys())
         && ring::keys::drawn(one).eq(ring::keys::drawn(other))
@@ -331,7 +338,6 @@ fn paint_overview(
         (Layer::Ring, _) => {
             ring::partition::paint_regions(scene, &mut items);
             let boundaries = items.split_off(scene.plan.regions.len());
-            ring::zones::paint(scene, &mut items);
             ring::paint(scene, &mut items);
             items.extend(boundaries);
         }
@@ -376,10 +382,12 @@ fn paint_overview(
 fn paint(which: Layer, scene: &Scene<'_>, board: &mut Board, room: &Room<'_>) -> Vec<Item> {
     let mut items = Vec::new();
     match which {
+        Layer::Ring if let Some(boxes) = &scene.plan.boxes => {
+            boxes::paint(scene, boxes, &mut items)
+        }
         Layer::Ring => {
             ring::partition::paint_regions(scene, &mut items);
             let boundaries = items.split_off(scene.plan.regions.len());
-            ring::zones::paint(scene, &mut items);
             ring::paint(scene, &mut items);
             ring::walk::paint_line(scene, &mut items);
             items.extend(boundaries);
@@ -387,6 +395,7 @@ fn paint(which: Layer, scene: &Scene<'_>, board: &mut Board, room: &Room<'_>) ->
         }
         Layer::Waits => items.append(&mut board.waits),
         Layer::Nodes => {
+            boxes::paint_sides(scene, &board.tiles, &mut items);
             overlap::paint(scene, &board.tiles, &mut items);
             items.append(&mut board.lines);
             board.paint_nodes(scene, &mut items);

@@ -101,7 +101,7 @@ impl StripData<'_> {
         let plan = Plan::of(self.view, self.clients, width);
         let cut_off = self.cut_off(&plan);
         let mut items = Vec::new();
-        boxes::paint(self.view, &plan, &cut_off, &mut items);
+        boxes::paint(self.view, &plan, &mut items);
         tiles::paint(self, &plan, &cut_off, &mut items);
         Strip { picture: Picture { items, width, height: plan.height }, plan }
     }

@@ -286,24 +286,20 @@ fn a_message_into_a_partition_stops_at_the_boundary_and_says_what_it_is() {
 }
 
 #[test]
-fn zones_are_named_enclosures_with_the_latency_between_them() {
-    let setup = r#"nodes=4 zones="east: n1 n2, west: n3 n4" client-zones="west: c2" latency=constant-1ms zone-delay=40ms"#;
-    let items = stage(&at(&run(setup, ""), 0), None, None);
-    let texts = |class| {
-        items
-            .iter()
-            .filter(|it| has(it, class))
-            .filter_map(|it| it.shape.text())
-            .collect::<Vec<_>>()
-    };
-    assert_eq!(texts("region-name"), ["Zone east", "Zone west"]);
-    assert_eq!(
-        texts("note"),
-        ["stripe = partition", "41 ms between zones", "% = share of the ring"]
-    );
-    let is_left = |id| point(find(&items, id).unwrap()).x < CENTRE.x;
-    assert!(is_left("client.c2") && is_left("zone.1.name") && is_left("node.n3"));
-    assert!(!items.iter().any(|it| has(it, "side") || has(it, "tear")), "zones are no partition");
+fn a_tile_on_the_ring_names_its_zone() {
+    let racks = r#"nodes=4 zones="rack-a: n1 n2, rack-b: n3 n4""#;
+    let four = r#"nodes=4 zones="east: n1, west: n2, north: n3, south: n4" zone-delay=40ms"#;
+    for (setup, zones) in [
+        (racks, ["rack-a", "rack-a", "rack-b", "rack-b"]),
+        (four, ["east", "west", "north", "south"]),
+    ] {
+        let view = at(&run(setup, "at 0s c1 put basket milk"), 500);
+        let items = stage(&view, Some(&key("basket")), None);
+        let zone =
+            |node| find(&items, &format!("node.n{node}.zone")).and_then(|it| it.shape.text());
+        assert_eq!([1, 2, 3, 4].map(zone), zones.map(Some));
+        assert!(!items.iter().any(|it| has(it, "region") || has(it, "site")));
+    }
 }
 
 #[test]

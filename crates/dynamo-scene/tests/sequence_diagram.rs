@@ -7,6 +7,7 @@ use dynamo_core::{ClientId, Key, NodeId, RequestId};
 use dynamo_explain::phrases::Names;
 use dynamo_explain::source::Source;
 use dynamo_scene::sequence_diagram::{Context, Events, Page, Scope};
+use dynamo_scene::shape::Shape;
 use dynamo_sim::trace::EventId;
 use dynamo_sim::{Moment, Run, TraceEvent};
 
@@ -79,5 +80,23 @@ fn repairs_say_what_they_are() {
     let page = draw(&run, None, &[]);
     for label in ["wiped", "read repair", "down", "hint", "handoff"] {
         assert!(texts(&page).contains(&label), "{label} is not in {:?}", texts(&page));
+    }
+}
+
+#[test]
+fn the_lanes_of_a_data_centre_stand_together_under_its_name() {
+    let script = "dynamo 1\nsetup nodes=9 n=9 r=2 w=2 positions=even zone-delay=5ms \
+        zones=\"east: n1 n4 n7, west: n2 n5 n8, south: n3 n6 n9\" client-zones=\"west: c1\"\n\
+        at 0s c1 put basket milk\nuntil 1s\n";
+    let page = draw(&Run::new(script.parse().expect("a script")), None, &[]);
+    let shape =
+        |id: String| &page.picture.items.iter().find(|it| it.id == id).expect("an ID").shape;
+    for (zone, lanes) in [("east", "n1 n4 n7"), ("west", "c1 n2 n5 n8"), ("south", "n3 n6 n9")] {
+        assert!(texts(&page).contains(&zone));
+        let Shape::Rectangle { at, width, .. } = shape(format!("group.{zone}")) else { panic!() };
+        for lane in lanes.split(' ') {
+            let Shape::Line { from, .. } = shape(format!("line.{lane}")) else { panic!() };
+            assert!((from.x - at.x).abs() < width / 2.0, "{lane} is outside {zone}");
+        }
     }
 }

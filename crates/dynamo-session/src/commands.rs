@@ -2,6 +2,7 @@
 
 pub(crate) mod batch;
 pub mod conflict;
+pub mod data_centre;
 pub mod forms;
 pub mod merkle;
 pub mod message_faults;

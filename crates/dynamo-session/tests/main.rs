@@ -2,6 +2,7 @@
 
 mod actions;
 mod answers;
+mod boxes;
 mod chapters;
 mod clicks;
 mod compared_traffic;

@@ -109,7 +109,7 @@ fn every_state_of_free_play_is_drawn_and_captioned_truthfully() {
             }
             for class in [
                 "tear",
-                "zone",
+                "site",
                 "broken-head",
                 "hint-chip",
                 "old",

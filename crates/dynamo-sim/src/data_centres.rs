@@ -48,6 +48,20 @@ impl DataCentre {
         }
     }
 
+    /// Whether no message passes between its members and those of another, in either direction.
+    pub fn is_separated_from(&self, other: &DataCentre, cuts: &Cuts) -> bool {
+        self.zone != other.zone && !cuts.is_empty() && self.is_cut_from(other, cuts) == Some(true)
+    }
+
+    /// Whether it is separated from each of these, apart from itself.
+    pub fn is_cut_off<'a>(
+        &self,
+        all: impl IntoIterator<Item = &'a DataCentre>,
+        cuts: &Cuts,
+    ) -> bool {
+        all.into_iter().all(|other| other.zone == self.zone || self.is_separated_from(other, cuts))
+    }
+
     /// Whether all links between its members and those of another are cut. `None` if only some are.
     fn is_cut_from(&self, other: &DataCentre, cuts: &Cuts) -> Option<bool> {
         let mut states = Vec::new();
@@ -66,6 +80,14 @@ impl DataCentres {
     /// The data centres in a view.
     pub fn of(view: &View) -> DataCentres {
         DataCentres::new(&view.ring, &view.links, view.settings.zone_latency.is_some())
+    }
+
+    /// The data centres in a view, with one that is still joining or leaving.
+    pub fn with_changes(view: &View) -> DataCentres {
+        let now = DataCentres::of(view);
+        let has_zone_latency = view.settings.zone_latency.is_some();
+        let later = DataCentres::new(view.newest().final_ring(), &view.links, has_zone_latency);
+        if now.0.len() > later.0.len() { now } else { later }
     }
 
     /// The data centres of a ring's members. `has_zone_latency` says whether that setting is used.
@@ -100,6 +122,16 @@ impl DataCentres {
     /// All of them.
     pub fn all(&self) -> &[DataCentre] {
         &self.0
+    }
+
+    /// The data centre that is this zone.
+    pub fn get(&self, zone: &Zone) -> Option<&DataCentre> {
+        self.0.iter().find(|centre| centre.zone == *zone)
+    }
+
+    /// Whether a data centre is separated from all others.
+    pub fn is_cut_off(&self, zone: &Zone, cuts: &Cuts) -> bool {
+        self.get(zone).is_some_and(|own| own.is_cut_off(&self.0, cuts))
     }
 
     /// The data centre of a node or a client.

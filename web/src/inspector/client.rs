@@ -28,7 +28,7 @@ pub(crate) fn inspect(shown: &Shown, dispatch: &Dispatch, id: ClientId) -> Html 
     let mut routing = Vec::new();
     if let Some(zone) = shown.run.get().script().setup.client_zones.get(&id) {
         routing.push(
-            format!("This client is in zone {zone}, and uses its nodes while they are up.").into(),
+            format!("This client is in {zone}, and uses its nodes while they are up.").into(),
         );
     }
     if let Some((from, epoch, since)) = client.and_then(|client| client.ring) {

@@ -7,6 +7,7 @@ mod disk;
 use dynamo_analysis::overview::share;
 use dynamo_core::storage::EngineKind;
 use dynamo_core::{NodeId, Strategy};
+use dynamo_explain::phrases::descriptions::zone_term;
 use dynamo_explain::phrases::machines::signs;
 use dynamo_explain::phrases::members::standing;
 use dynamo_session::shown::Shown;
@@ -88,7 +89,7 @@ fn internals(shown: &Shown, id: NodeId, node: &NodeView) -> Html {
             add("Weight", member.weight.to_string());
         }
         if ring.members().iter().any(|other| other.zone != member.zone) {
-            add("Zone", member.zone.to_string());
+            add(zone_term(&shown.view), member.zone.to_string());
         }
     }
     add(

@@ -30,6 +30,7 @@ fn Bar(BarProps { shown, pick, has_details }: &BarProps) -> Html {
         Pick::Node(node) => shown.view.name(*node),
         Pick::Key(key) => key.as_str().into(),
         Pick::Client(client) => client.to_string(),
+        Pick::DataCentre(zone) => zone.to_string(),
         Pick::Request(request) => Phrase::default().request(shown, *request).to_string(),
         Pick::Message(id) => {
             let run = shown.run.get();

@@ -73,7 +73,7 @@ fn Card(props: &CardProps) -> Html {
             }
         }
     });
-    let node = selected_node(&shown);
+    let key = inspector_key(&shown);
     // The focus follows the selection, so that its first action is the next tab stop. It stays in the
     // diagram and the log, which select as the user steps, and a link or an embed does not take it.
     let inspected = shown.pick.clone().filter(|_| shown.why.is_none());
@@ -97,8 +97,16 @@ fn Card(props: &CardProps) -> Html {
                 if let Some(size) = props.size { { size_button(&dispatch, size) } }
             </div>
             // Keyed, because Orca keeps saying the old name of a heading that is reused.
-            if shown.is_explained() { <Explanation {shown} /> } else { <Inspector key={node.map_or(0, |NodeId(number)| usize::from(number))} {shown} /> }
+            if shown.is_explained() { <Explanation {shown} /> } else { <Inspector {key} {shown} /> }
         </div></section>
+    }
+}
+
+fn inspector_key(shown: &Shown) -> String {
+    match shown.pick.as_ref().filter(|_| shown.why.is_none()) {
+        Some(Pick::Node(node)) => node.to_string(),
+        Some(Pick::DataCentre(zone)) => format!("zone {zone}"),
+        _ => String::new(),
     }
 }
 

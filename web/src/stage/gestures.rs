@@ -29,6 +29,8 @@ pub(crate) struct Gestures {
     pub sight: RingData,
     pub frame: Frame,
     pub hand: Hand,
+    /// Whether data centres are drawn in place of the ring.
+    pub has_boxes: bool,
     /// Whether a drag draws a line.
     pub is_drawn_on: bool,
     /// The element that the scene fills.

@@ -180,7 +180,11 @@ impl Hand {
 }
 
 /// The buttons for marking, above the ring.
-pub(crate) fn hand_bar(view: &Rc<View>, hand: &Hand) -> Html {
+pub(crate) fn hand_bar(view: &Rc<View>, hand: &Hand, can_draw: bool) -> Html {
+    let advice = match can_draw {
+        true => "Draw a line across the ring, or around nodes.",
+        false => "Select the nodes and clients to cut off.",
+    };
     let name = |of: Stops| words::STOPS.iter().find(|it| it.0 == of).map_or("", |it| it.1);
     let on_choose = {
         let stops = hand.stops.clone();
@@ -200,7 +204,7 @@ pub(crate) fn hand_bar(view: &Rc<View>, hand: &Hand) -> Html {
     html! {
         <div class="hand">
             <p class="hand-said" data-say="text">
-                if hand.said.is_empty() { { "Draw a line across the ring, or around nodes." } } else { { (*hand.said).clone() } }
+                if hand.said.is_empty() { { advice } } else { { (*hand.said).clone() } }
             </p>
             <Choice id="hand-stops" label="Direction to block" now={name(*hand.stops).to_string()} {on_choose}
                 of={words::STOPS.iter().map(|(_, name)| (*name, *name)).collect::<Vec<_>>()} />

@@ -3,7 +3,8 @@
 use std::rc::Rc;
 
 use dynamo_check::audit::health::ClientOutcome;
-use dynamo_lab::health::figures::{FigureCell, FigureRow, RowRank};
+use dynamo_core::ClientId;
+use dynamo_lab::health::figures::{FigureCell, FigureRow, Figures, RowRank};
 use dynamo_session::shown::health::{Report, WHY_LATEST};
 use dynamo_sim::english;
 use yew::prelude::*;
@@ -15,7 +16,15 @@ const HEADLINES: usize = 2;
 
 /// The whole table below a caption, and its notes.
 pub(super) fn whole(report: &Report, caption: String, dispatch: &Dispatch) -> Html {
-    let figures = report.figures();
+    table(&report.figures(), report, caption, dispatch)
+}
+
+/// The table of some clients alone.
+pub(crate) fn of_clients(report: &Report, clients: &[ClientId], dispatch: &Dispatch) -> Html {
+    table(&Figures::of_clients(&report.runs, clients), report, report.caption(), dispatch)
+}
+
+fn table(figures: &Figures, report: &Report, caption: String, dispatch: &Dispatch) -> Html {
     html! {
         <>
             <table class="totals-table">

@@ -10,8 +10,9 @@ use dynamo_analysis::overview::{Outage, Spoke};
 use dynamo_analysis::preference::{Choice, Walk, is_down};
 use dynamo_analysis::replicas::{NodeRole, ReplicaStatus};
 use dynamo_analysis::{belief, network};
-use dynamo_core::{ClientId, Endpoint, Key, NodeId};
-use dynamo_sim::reach::{Sides, are_partitioned};
+use dynamo_core::{ClientId, Endpoint, Key, NodeId, Zone};
+use dynamo_sim::data_centres::{DataCentre, DataCentres};
+use dynamo_sim::reach::{self, Sides, are_partitioned};
 use dynamo_sim::view::RequestView;
 use dynamo_sim::{View, english};
 
@@ -119,7 +120,8 @@ impl ShownNode<'_> {
             parts.push(format!("tokens: {}", numbers.join(", ")));
         }
         if network::has_zones(self.view) {
-            parts.extend(network::zone(self.view, self.node).map(|name| format!("Zone {name}")));
+            let term = zone_term(self.view);
+            parts.extend(network::zone(self.view, self.node).map(|name| format!("{term} {name}")));
         }
         if self.sides.is_split() {
             parts.push(side_label(self.sides.side(self.node) + 1));
@@ -253,6 +255,56 @@ pub fn heal_button(
         text += &format!(" Messages are dropped {}.", routes.join(", "));
     }
     format!("{} Press to heal the network.", text.trim_start())
+}
+
+/// What the zones of a cluster are called, at the start of a label.
+pub fn zone_term(view: &View) -> &'static str {
+    if DataCentres::with_changes(view).all().is_empty() { "Zone" } else { "Data centre" }
+}
+
+/// The state of a data centre, as the rest of a sentence: `is cut off, and has 2 of 3 nodes up`.
+pub fn data_centre_state(view: &View, centres: &DataCentres, zone: &Zone) -> String {
+    let Some(centre) = centres.get(zone) else { return "has no members".into() };
+    let count = centre.nodes.len();
+    let up = centre.nodes.iter().filter(|node| !is_down(view, **node)).count();
+    let nodes = match up {
+        0 => "is down".into(),
+        _ if up == count => format!("has {} up", english::counted(count, "node")),
+        _ => format!("has {up} of {count} nodes up"),
+    };
+    match centres.is_cut_off(zone, &view.links.cuts) {
+        true => format!("is cut off, and {nodes}"),
+        false => nodes,
+    }
+}
+
+/// Where the load balancer sends the requests of a data centre's clients, with one sentence for all
+/// whose requests go to the same place.
+pub fn client_routes(view: &View, centres: &DataCentres, centre: &DataCentre) -> Vec<String> {
+    let mut routes: Vec<(String, Vec<String>)> = Vec::new();
+    for client in &centre.clients {
+        let mut entries = reach::entries(view, *client);
+        entries.retain(|node| reach::responds(view, *node, (*client).into()));
+        let has_entry = |other: &&DataCentre| other.nodes.iter().any(|node| entries.contains(node));
+        let zones = centres.all().iter().filter(has_entry).map(|other| other.zone.to_string());
+        let route = match &zones.collect::<Vec<_>>()[..] {
+            [] => "reach no node".into(),
+            zones => format!("go to {}", zones.join(" or ")),
+        };
+        match routes.iter_mut().find(|(known, _)| *known == route) {
+            Some((_, clients)) => clients.push(client.to_string()),
+            None => routes.push((route, vec![client.to_string()])),
+        }
+    }
+    let sentence = |(route, clients): &(String, Vec<String>)| {
+        format!("The requests of {} {route}.", english::listed(clients))
+    };
+    routes.iter().map(sentence).collect()
+}
+
+/// The description of a data centre's box.
+pub fn data_centre(view: &View, centres: &DataCentres, zone: &Zone) -> String {
+    format!("Data centre {zone} {}", data_centre_state(view, centres, zone))
 }
 
 /// The name of a side of a partition.

@@ -92,9 +92,31 @@ impl Figures {
             let needed = samples_needed(P99);
             notes.push(format!("With under {needed} samples, p99 is at most (≤) the slowest."));
         }
-        let columns =
-            runs.iter().filter(|_| runs.len() > 1).map(|(name, _)| name.clone()).collect();
-        Figures { columns, rows, notes }
+        Figures { columns: columns(runs), rows, notes }
+    }
+
+    /// The figures of some clients alone, in the same periods.
+    pub fn of_clients(runs: &[(String, Timeline)], clients: &[ClientId]) -> Figures {
+        let timelines = || runs.iter().map(|(_, timeline)| timeline);
+        let share = |outcome| {
+            let tallies: Vec<Tally> = timelines().map(|timeline| timeline.tally(clients)).collect();
+            headline(&tallies, outcome)
+        };
+        let latencies = |timeline: &Timeline| {
+            let mut sum = Interval::default();
+            for own in clients.iter().filter_map(|client| timeline.by_client.get(client)) {
+                sum.add_latencies(own);
+            }
+            sum
+        };
+        let sums: Vec<Interval> = timelines().map(latencies).collect();
+        let rows = vec![
+            share(ClientOutcome::Failed),
+            share(ClientOutcome::Stale),
+            latency("Latency", &Vec::from_iter(&sums)),
+        ];
+        let notes = vec!["Latency leaves out the requests that failed.".into()];
+        Figures { columns: columns(runs), rows, notes }
     }
 
     /// The figures as lines of text.
@@ -129,16 +151,25 @@ fn requests(timelines: &[&Timeline]) -> String {
     format!("{} {noun}", numbers.join(" and "))
 }
 
-/// The headline of an outcome, and below it who is affected.
-fn shares(timelines: &[&Timeline], outcome: ClientOutcome) -> Vec<FigureRow> {
+fn columns(runs: &[(String, Timeline)]) -> Vec<String> {
+    runs.iter().filter(|_| runs.len() > 1).map(|(name, _)| name.clone()).collect()
+}
+
+/// The share of an outcome in each run.
+fn headline(tallies: &[Tally], outcome: ClientOutcome) -> FigureRow {
     let (label, detail) = match outcome {
         ClientOutcome::Failed => ("Failed requests", "of all requests"),
         _ => ("Stale reads", "of reads of written keys"),
     };
+    let cells = tallies.iter().map(|tally| tally.cell(outcome)).collect();
+    FigureRow { label: label.into(), detail, rank: RowRank::Headline, cells }
+}
+
+/// The headline of an outcome, and below it who is affected.
+fn shares(timelines: &[&Timeline], outcome: ClientOutcome) -> Vec<FigureRow> {
     let totals: Vec<Tally> =
         timelines.iter().map(|timeline| Tally::of([&timeline.total])).collect();
-    let cells = totals.iter().map(|tally| tally.cell(outcome)).collect();
-    let mut rows = vec![FigureRow { label: label.into(), detail, rank: RowRank::Headline, cells }];
+    let mut rows = vec![headline(&totals, outcome)];
     let groups = groups_with_rows(timelines, outcome);
     if groups.len() > 1 && totals.iter().any(|tally| tally.count(outcome) > 0) {
         for Group { name, clients } in groups {

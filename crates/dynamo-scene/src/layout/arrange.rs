@@ -6,11 +6,16 @@ use dynamo_sim::View;
 use dynamo_sim::reach::Sides;
 
 use super::plan::Plan;
-use super::{Detail, Seats, Size, Spot, around, clients, lens, nodes, regions};
+use super::{Detail, Seats, Size, Spot, around, boxes, clients, lens, nodes, regions};
 
 /// With more messages in flight or more nodes than this, ways do not go around tiles.
 const MOST_ROUTED: usize = 40;
 const MOST_NODES: usize = 24;
+
+/// Whether the ways of One key go around so many tiles.
+pub(super) fn is_routed(view: &View, obstacles: usize) -> bool {
+    obstacles <= MOST_NODES && view.flights.len() <= MOST_ROUTED
+}
 
 impl Seats {
     /// Where the clients are in the picture of a view. Those that have seats in `size` are still
@@ -22,6 +27,10 @@ impl Seats {
 
 impl Plan {
     pub(crate) fn of(view: &View, size: Size) -> Self {
+        boxes::place(view, size).unwrap_or_else(|| Plan::on_ring(view, size))
+    }
+
+    pub(super) fn on_ring(view: &View, size: Size) -> Self {
         let (nodes, emphasis) = lens::place(view, size);
         let nodes::Nodes { form, detail, centre, band, half, rim, orbit, seats, line } = nodes;
         let obstacles = seats.iter().filter(|seat| !emphasis.is_dot(seat.node)).count();
@@ -43,9 +52,10 @@ impl Plan {
             sides: Sides::of(view),
             regions: Vec::new(),
             line,
+            boxes: None,
             // The arrows of the other modes must not bend with the number of messages.
             is_routed: match size.mode {
-                Mode::Key => obstacles <= MOST_NODES && view.flights.len() <= MOST_ROUTED,
+                Mode::Key => is_routed(view, obstacles),
                 Mode::Keys | Mode::Gossip => detail.has_body(),
             },
             drawn: Default::default(),

@@ -12,7 +12,7 @@ use super::nodes::{inset, margin};
 use super::plan::{Lane, Place, Plan};
 use super::regions::side_of;
 use super::seats::FEW;
-use super::{MARGIN, turn};
+use super::{MARGIN, Size, turn};
 
 /// The distance between two clients.
 const GAP: f64 = 5.0;
@@ -22,9 +22,9 @@ const LEVELS: [Detail; 8] = [Large, Small, Compact, Letters, Mini, Tiny, Name, N
 
 /// The clients in the picture. An explained request has only its own. Before it begins, the picture
 /// is about a fault, and a partition also needs the clients that it separates.
-fn pictured(view: &View, plan: &Plan) -> Vec<ClientId> {
+pub(super) fn pictured(view: &View, size: Size) -> Vec<ClientId> {
     let mut clients = network::clients(view);
-    let Some(request) = plan.size.explained else { return clients };
+    let Some(request) = size.explained else { return clients };
     let has_begun = view.requests.get(&request).is_some();
     let is_cut_off = |client: ClientId| {
         view.links.cuts.iter().any(|(from, to)| [from, to].contains(&client.into()))
@@ -35,7 +35,7 @@ fn pictured(view: &View, plan: &Plan) -> Vec<ClientId> {
 
 /// Places the clients that have seats, and tells whether there are any.
 pub(super) fn take_seats(view: &View, plan: &mut Plan) -> bool {
-    let clients = pictured(view, plan);
+    let clients = pictured(view, plan.size);
     if clients.len() > FEW {
         return false;
     }
@@ -50,7 +50,7 @@ pub(super) fn take_seats(view: &View, plan: &mut Plan) -> bool {
 
 /// Places the clients that have no place yet, in at most some detail.
 pub(super) fn place(view: &View, plan: &mut Plan, limit: Detail) {
-    let clients = pictured(view, plan);
+    let clients = pictured(view, plan.size);
     let most = match clients.len() {
         ..=FEW if plan.detail <= Compact => plan.detail,
         ..=FEW if plan.size.width < 340.0 && plan.size.width.min(plan.size.height) < 280.0 => Mini,

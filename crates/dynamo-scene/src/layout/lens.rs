@@ -28,7 +28,7 @@ const NAME_PITCH: f64 = 43.0;
 /// The length of arc that a name of two characters needs, which fits into a circle.
 const NUMBER_PITCH: f64 = 38.0;
 /// The length of arc that a dot takes inside the ring, and its greatest diameter.
-const DOT: f64 = 9.0;
+pub(super) const DOT: f64 = 9.0;
 /// The distance of the key's marker from the nodes on both sides.
 const MARKER: f64 = 13.0;
 /// The most seats that are left to the small nodes.
@@ -52,6 +52,16 @@ pub(crate) struct Emphasis {
 }
 
 impl Emphasis {
+    /// Makes some nodes names, numbers or dots, without a ring.
+    pub(super) fn of_small(small: Vec<NodeId>, look: Detail) -> Self {
+        let pitch = match look {
+            Name => NAME_PITCH,
+            Number => NUMBER_PITCH,
+            _ => DOT,
+        };
+        Emphasis { small, pitch, has_short_names: true, ..Emphasis::default() }
+    }
+
     pub(crate) fn is_magnified(&self) -> bool {
         !self.knots.is_empty()
     }

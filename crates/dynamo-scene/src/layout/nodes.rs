@@ -52,6 +52,8 @@ pub(crate) enum Form {
     Pointing,
     /// Nodes are inside, and ranges have their owners' colours.
     Virtual,
+    /// Not at all: nodes stand in the boxes of their data centres.
+    Boxes,
 }
 
 pub(super) struct Nodes {
@@ -152,7 +154,7 @@ pub(super) fn attempt(
     let (centre, band, line) = ring(size, detail, on_ring, rim);
     let overhang = ((detail.with_footer().1 - detail.size().1) / 2.0).max(2.0);
     let orbit = match form {
-        Form::OnRing => band,
+        Form::OnRing | Form::Boxes => band,
         _ if size.mode == Mode::Keys => {
             band - half - if is_small { 1.0 } else { 10.0 } - detail.reach()
         }

@@ -8,6 +8,7 @@ use dynamo_core::{ClientId, Endpoint, NodeId};
 use dynamo_sim::reach::Sides;
 
 use super::area::{Area, contains};
+use super::boxes::Boxes;
 use super::detail::Detail;
 use super::lens::Emphasis;
 use super::nodes::Form;
@@ -36,6 +37,8 @@ pub(crate) struct Plan {
     pub regions: Vec<Region>,
     /// In One key, the room of the line that names the key.
     pub line: Option<Area>,
+    /// The data centres, if they are drawn in place of the ring. No angle or radius then applies.
+    pub boxes: Option<Boxes>,
     pub(super) is_routed: bool,
     pub(super) drawn: OnceCell<Drawn>,
     pub(super) ways: RefCell<Vec<([Endpoint; 2], Way)>>,
@@ -132,6 +135,14 @@ impl Plan {
     pub(crate) fn walk(&self) -> f64 {
         let is_outside = self.form == Form::Virtual && self.size.mode == Mode::Key;
         if is_outside { self.band + self.rim - 9.0 } else { self.band }
+    }
+
+    /// Whether there is room for words that are not essential.
+    pub(crate) fn is_roomy(&self) -> bool {
+        match self.boxes {
+            Some(_) => self.size.width.min(self.size.height) > 340.0,
+            None => self.band > 140.0,
+        }
     }
 
     /// The room that each node is sure to have.

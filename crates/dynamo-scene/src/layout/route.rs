@@ -5,6 +5,7 @@ use dynamo_analysis::overview::Mode;
 use dynamo_core::Endpoint;
 
 use super::area::Area;
+use super::boxes::Boxes;
 use super::plan::Plan;
 use super::way::{self, Way, mix};
 use crate::shape::Point;
@@ -40,10 +41,11 @@ impl Plan {
         let is_key = self.size.mode == Mode::Key;
         let bends = way::bends(from, to);
         let bent = |bend| Way::between(start, end, self.centre, bend);
+        let mut lanes = self.ways_in_boxes([from, to], [start, end]);
         if !self.is_routed {
-            return bent(if is_key { bends[0] } else { way::STRAIGHT });
+            return lanes.next().or_else(|| bent(if is_key { bends[0] } else { way::STRAIGHT }));
         }
-        let mut tiles = Vec::new();
+        let mut tiles = Vec::from_iter(self.boxes.iter().flat_map(Boxes::labels));
         tiles.extend(self.line);
         for node in self.obstacles() {
             tiles.extend(self.port(node.into()));
@@ -68,6 +70,10 @@ impl Plan {
             handicap += 1.0 / 3.0;
             handicap >= least
         };
+        if self.boxes.is_some() {
+            let _ = lanes.any(|it| is_settled(Some(it)));
+            return best;
+        }
         let gated = || match (from, to) {
             (Endpoint::Client(_), _) => self.through_gates(start, end, false),
             (_, Endpoint::Client(_)) => self.through_gates(end, start, true),

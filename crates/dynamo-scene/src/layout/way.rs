@@ -11,6 +11,8 @@ const SIDE: f64 = 14.0;
 const LANE: f64 = 5.0;
 /// The distance between a way and the tiles that it connects.
 const CLEAR: f64 = 3.0;
+/// The most curves that a way is made of.
+const CURVES: usize = 4;
 
 /// How strongly a way bends toward the centre of the ring, and how far to its right.
 pub(crate) type Bend = (f64, f64);
@@ -40,12 +42,11 @@ pub(super) fn wide_bend(index: u8) -> Bend {
 /// question.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Way {
-    /// Two quadratic Bézier curves that share the middle point, from inside one tile to inside the
-    /// other.
-    points: [Point; 5],
-    /// The parameter of the point at which the two curves meet. At 1, there is only the first
-    /// curve.
-    joint: f64,
+    /// Up to four quadratic Bézier curves, each of which starts where the one before it ends. They
+    /// lead from inside one tile to inside the other.
+    points: [Point; 2 * CURVES + 1],
+    /// The parameter at which each curve ends. The first that ends at 1 is the last.
+    joints: [f64; CURVES],
     ends: [Area; 2],
     /// The parameters at which it leaves the sender and reaches the receiver.
     span: (f64, f64),
@@ -66,18 +67,34 @@ impl Way {
             let lane = side.abs().min(LANE).min(tile.height / 5.0);
             tile.at.shifted(-y * lane, x * lane)
         });
-        Some(Way::new([start, control, end, end, end], 1.0, [from, to]))
+        Some(Way::new(&[start, control, end], &[], [from, to]))
     }
 
     /// A way through a point, with the control points before and after it.
     pub(super) fn through(from: Area, [before, gate, after]: [Point; 3], to: Area) -> Way {
         let first = from.at.distance(gate).max(1.0);
         let joint = first / (first + gate.distance(to.at).max(1.0));
-        Way::new([from.at, before, gate, after, to.at], joint, [from, to])
+        Way::new(&[from.at, before, gate, after, to.at], &[joint], [from, to])
     }
 
-    fn new(points: [Point; 5], joint: f64, ends: [Area; 2]) -> Way {
-        let way = Way { points, joint, ends, span: (0.0, 1.0) };
+    /// A way along curves: a start, and then a control point and an end for each.
+    pub(super) fn along(points: &[Point], ends: [Area; 2]) -> Way {
+        let mut joints = Vec::new();
+        let mut total = 0.0;
+        for [from, control, to] in points.array_windows().step_by(2) {
+            // The length of a curve lies between those of its chord and its control polygon.
+            let polygon = from.distance(*control) + control.distance(*to);
+            total += f64::midpoint(polygon, from.distance(*to)).max(1.0);
+            joints.push(total);
+        }
+        joints.iter_mut().for_each(|joint| *joint /= total);
+        Way::new(points, &joints, ends)
+    }
+
+    fn new(points: &[Point], joints: &[f64], ends: [Area; 2]) -> Way {
+        let points = std::array::from_fn(|index| points[index.min(points.len() - 1)]);
+        let joints = std::array::from_fn(|index| joints.get(index).copied().unwrap_or(1.0));
+        let way = Way { points, joints, ends, span: (0.0, 1.0) };
         let (start, end) = way.outside(|tile, at| tile.clearance(at) > CLEAR);
         // Between tiles that touch, it still has a direction.
         let middle = (start + end) / 2.0;
@@ -104,11 +121,11 @@ impl Way {
     /// The blossom of the curve that has both parameters: a point on it if they are equal, or else
     /// the control point of the piece between them.
     fn blossom(&self, one: f64, other: f64) -> Point {
-        let is_first = one.max(other) <= self.joint || self.joint == 1.0;
-        let (index, start, length) =
-            if is_first { (0, 0.0, self.joint) } else { (2, self.joint, 1.0 - self.joint) };
-        let [one, other] = [one, other].map(|it| (it - start) / length);
-        let [from, control, to] = [0, 1, 2].map(|it| self.points[index + it]);
+        let has_both = |joint: &f64| one.max(other) <= *joint || *joint == 1.0;
+        let curve = self.joints.iter().position(has_both).unwrap_or(CURVES - 1);
+        let start = curve.checked_sub(1).map_or(0.0, |before| self.joints[before]);
+        let [one, other] = [one, other].map(|it| (it - start) / (self.joints[curve] - start));
+        let [from, control, to] = [0, 1, 2].map(|it| self.points[2 * curve + it]);
         mix(mix(from, control, one), mix(control, to, one), other)
     }
 
@@ -170,13 +187,14 @@ impl Way {
     /// The way as path commands, up to the fraction `end` of it.
     pub(crate) fn line(&self, end: f64) -> String {
         let (start, end) = (self.span.0, self.parameter(end));
-        let piece =
-            |from, to| format!("Q{} {}", place(self.blossom(from, to)), place(self.point(to)));
-        let pieces = match start < self.joint && self.joint < end {
-            true => piece(start, self.joint) + &piece(self.joint, end),
-            false => piece(start, end),
-        };
-        format!("M{}{pieces}", place(self.point(start)))
+        let mut path = format!("M{}", place(self.point(start)));
+        let mut from = start;
+        let joints = self.joints.into_iter().filter(|joint| start < *joint && *joint < end);
+        for to in joints.chain([end]) {
+            path += &format!("Q{} {}", place(self.blossom(from, to)), place(self.point(to)));
+            from = to;
+        }
+        path
     }
 
     /// A small arrow head at this part of the way, as path commands.

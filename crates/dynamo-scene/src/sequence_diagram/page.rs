@@ -3,9 +3,11 @@
 
 use dynamo_analysis::pick::Pick;
 use dynamo_core::Endpoint;
+use dynamo_sim::data_centres::DataCentres;
 use dynamo_sim::trace::EventId;
 
 use super::Thing;
+use super::groups::{self, HEADING};
 use super::paint::{Context, Frame, paint};
 use super::read::{Event, Events, Kind};
 use crate::shape::Point;
@@ -93,7 +95,9 @@ impl Events {
     /// in a wide picture, and otherwise downward.
     pub fn page(&self, context: &Context<'_>, records: usize, size: (f64, f64)) -> Page {
         let is_across = size.0 >= 540.0;
-        let (start, side) = if is_across { (84.0, 24.0) } else { (46.0, 4.0) };
+        let centres = context.view.map(DataCentres::with_changes).unwrap_or_default();
+        let headings = if centres.all().is_empty() { 0.0 } else { HEADING };
+        let (start, side) = if is_across { (84.0, 24.0) } else { (46.0 + headings, 4.0) };
         let (length, breadth) =
             if is_across { (size.0, size.1 - 40.0) } else { (size.1, size.0 - 8.0) };
         let room = length - start - 3.5 * MARGIN;
@@ -135,9 +139,11 @@ impl Events {
                 lanes.insert(at, end);
             }
         }
-        let step = (breadth / lanes.len().max(1) as f64).min(110.0);
-        let frame =
-            Frame { is_across, size, start, side, step, lanes, first: offset + from, places };
+        let groups = groups::gather(&mut lanes, &centres);
+        let taken = if is_across { HEADING * groups.len() as f64 } else { 0.0 };
+        let step = ((breadth - taken) / lanes.len().max(1) as f64).min(110.0);
+        let first = offset + from;
+        let frame = Frame { is_across, size, start, side, step, lanes, groups, first, places };
         let (mut items, head, things) = paint(context, &self.all, &frame);
         items.extend(head);
         let beyond = [self.all[self.initial..frame.first].last(), self.all.get(offset + to)];

@@ -11,6 +11,7 @@ use dynamo_sim::trace::DiskFault;
 use dynamo_sim::{TraceEvent, View};
 
 use super::Thing;
+use super::groups::{self, Group, HEADING};
 use super::read::{Event, Kind};
 use crate::canvas::{Canvas, TEXT, cut, label_width};
 use crate::layout::area::Area;
@@ -53,6 +54,7 @@ pub(crate) struct Frame {
     pub side: f64,
     pub step: f64,
     pub lanes: Vec<Endpoint>,
+    pub groups: Vec<Group>,
     /// The index of the first event, and the position of each from there.
     pub first: usize,
     pub places: Vec<f64>,
@@ -64,8 +66,13 @@ impl Frame {
     }
 
     pub(crate) fn lane(&self, end: Endpoint) -> Option<f64> {
-        let index = self.lanes.iter().position(|it| *it == end)?;
-        Some(self.side + self.step * (index as f64 + 0.5))
+        Some(self.lane_at(self.lanes.iter().position(|it| *it == end)?))
+    }
+
+    pub(crate) fn lane_at(&self, index: usize) -> f64 {
+        // Where lanes run to the right, the name of a data centre stands above its first.
+        let named = self.groups.iter().filter(|group| self.is_across && group.lanes.start <= index);
+        self.side + self.step * (index as f64 + 0.5) + HEADING * named.count() as f64
     }
 
     /// The position of an event, or the edge beyond which it is.
@@ -109,6 +116,7 @@ pub(crate) fn paint(
     let mut it = Painter { context, events, frame, canvas, things, taken, labels };
     it.names();
     let head = take(&mut it.canvas.items);
+    groups::paint(frame, &mut it.canvas);
     let inherited: Vec<usize> = frame.lanes.iter().flat_map(|end| it.lifeline(*end)).collect();
     let lines = take(&mut it.canvas.items);
     // Marks lie above the arrows, which have to know where they are.
@@ -164,6 +172,7 @@ impl Painter<'_> {
 
     fn names(&mut self) {
         let (frame, replicas) = (self.frame, self.context.replicas());
+        let top = if frame.groups.is_empty() { 12.0 } else { 12.0 + HEADING };
         for end in &frame.lanes {
             let lane = frame.lane(*end).unwrap_or_default();
             let has_hint = |it: &Event| {
@@ -179,7 +188,7 @@ impl Painter<'_> {
             };
             let (at, anchor, room) = match frame.is_across {
                 true => (Point::new(12.0, lane - 6.0), Anchor::Start, frame.start - 16.0),
-                false => (Point::new(lane, 12.0), Anchor::Middle, frame.step + 4.0),
+                false => (Point::new(lane, top), Anchor::Middle, frame.step + 4.0),
             };
             let (class, name) = (
                 format!("heading line-name{}", self.picked(&pick)),

@@ -17,8 +17,9 @@ use super::parts::scene::Scene;
 use super::parts::text::{SMALLEST, text_width};
 use super::ring::{keys, partition, walk};
 use super::tiles::tile::Tile;
-use super::{headline, labels, messages, overlap, ring, scale, selection, tiles};
+use super::{boxes, headline, labels, messages, overlap, ring, scale, selection, tiles};
 use crate::layout::area::Area;
+use crate::layout::boxes::Boxes;
 use crate::layout::plan::Drawn;
 use crate::layout::way::mix;
 use crate::shape::Item;
@@ -52,15 +53,20 @@ impl Board {
             Board { tiles: tiles::of(scene, trail, quorum.as_ref()), ..Board::default() };
         let Board { tiles, labels, lines, waits, heal: button, key, key_labels, .. } = &mut board;
         let mut room = Room::new(plan, tiles.iter().map(|it| it.area).chain(plan.line).collect());
-        let marker = keys::paint_marker(scene, &mut room, labels);
+        let has_ring = plan.boxes.is_none();
+        plan.boxes.iter().flat_map(Boxes::labels).for_each(|area| room.reserve(area));
+        let marker =
+            if has_ring { keys::paint_marker(scene, &mut room, labels) } else { Area::default() };
         // A press finds a message of a crowd by the usual sizes.
         if !is_crowd(scene.view) {
             let drawn = tiles.iter().filter_map(|it| Some((endpoint(it)?, it.area)));
             plan.fit(Drawn { tiles: drawn.collect(), marker });
         }
 
-        walk::paint_steps(scene, lines);
-        ring::paint_pointers(scene, lines);
+        if has_ring {
+            walk::paint_steps(scene, lines);
+            ring::paint_pointers(scene, lines);
+        }
         lines.iter().for_each(|it| room.reserve_mark(it));
         partition::paint_links(scene, lines);
         transfers::paint(scene, lines);
@@ -91,9 +97,12 @@ impl Board {
             labels::paint_holders(tiles, &mut room, plan, labels);
         }
         tiles::conditions::paint(scene, tiles, &mut room, labels);
+        boxes::paint_side_names(scene, tiles, &mut room, labels);
         paths::paint_names(scene, trail, &mut room, labels);
         scale::paint_notes(scene, &mut room, labels);
-        *key_labels = keys::paint_labels(scene, marker.at, &mut room, labels);
+        if has_ring {
+            *key_labels = keys::paint_labels(scene, marker.at, &mut room, labels);
+        }
         labels::paint(scene, tiles, &mut room, labels);
         Board { quorum, conflict: headline.conflict, taken: room.into_taken(), ..board }
     }
@@ -169,7 +178,7 @@ impl Board {
     }
 }
 
-fn endpoint(tile: &Tile) -> Option<Endpoint> {
+pub(super) fn endpoint(tile: &Tile) -> Option<Endpoint> {
     match tile.content.pick {
         Pick::Node(node) => Some(node.into()),
         Pick::Client(client) => Some(client.into()),
@@ -186,6 +195,9 @@ fn heal(scene: &Scene<'_>, room: &mut Room<'_>, line: &mut Area) -> Option<(&'st
     }
     let long = if plan.sides.is_split() { "Partition · Heal" } else { "Blocked · Heal" };
     let size = |text| (text_width(text, SMALLEST + 1.0) + 16.0, 28.0);
+    if plan.boxes.is_some() {
+        return Some(heal_among_boxes(scene, room, line));
+    }
     let lowest = plan.regions.iter().max_by_key(|it| it.boundary[2].y.to_bits());
     let texts = [long, "Heal"].into_iter().skip(usize::from(plan.band < 140.0));
     for text in texts {
@@ -209,7 +221,28 @@ fn heal(scene: &Scene<'_>, room: &mut Room<'_>, line: &mut Area) -> Option<(&'st
     if plan.line.is_none() {
         return Some(("Heal", Area::new(plan.centre, (width, height))));
     }
+    Some(("Heal", take_end(line, width)))
+}
+
+/// The button is in the only box that is cut off, or else at the end of the line of the key.
+fn heal_among_boxes(
+    scene: &Scene<'_>,
+    room: &mut Room<'_>,
+    line: &mut Area,
+) -> (&'static str, Area) {
+    let width = |text| text_width(text, SMALLEST + 1.0) + 16.0;
+    let text = "Cut off · Heal";
+    let places = boxes::isolated(scene).map(|site| boxes::heal_places(site, (width(text), 24.0)));
+    if let Some(area) = places.and_then(|places| room.take(places)) {
+        return (text, area);
+    }
+    let text = if scene.plan.sides.count() > 2 { "Heal all" } else { "Heal" };
+    (text, take_end(line, width(text)))
+}
+
+/// Takes some width from the right end of a line.
+fn take_end(line: &mut Area, width: f64) -> Area {
     let area = Area::from_corner(line.right() - width, line.top(), (width, line.height));
     *line = Area::from_corner(line.left(), line.top(), (line.width - width - 4.0, line.height));
-    Some(("Heal", area))
+    area
 }

@@ -1,4 +1,4 @@
-//! The words around the tiles: the names of sides, zones and lines, and notes on the whole cluster.
+//! The words around the tiles: the names of sides and lines, and notes on the whole cluster.
 
 use dynamo_analysis::belief::Difference;
 use dynamo_analysis::overview::Overview;
@@ -10,7 +10,7 @@ use super::overview::spokes::MOST_NAMED;
 use super::parts::room::{Room, beside, edges, inward, touching};
 use super::parts::scene::Scene;
 use super::parts::text::{REGULAR, SMALLEST, centred, text_width};
-use super::ring::{walk, zones};
+use super::ring::walk;
 use super::scale::{paint_tag, tag_size};
 use super::tiles::content::State;
 use super::tiles::tile::Tile;
@@ -183,18 +183,6 @@ pub(super) fn paint(scene: &Scene<'_>, tiles: &[Tile], room: &mut Room<'_>, item
         let area = room.take_clear(places.filter(|it| region.contains(it.at)));
         put(format!("region.{index}.name"), REGION, text, area);
     }
-    for (index, run) in zones::runs(scene).iter().enumerate() {
-        let text = format!("Zone {}", run.zone);
-        let (size, middle) = (REGION.size(&text), (run.from + run.to) / 2.0);
-        let (outer, shifts) =
-            (zones::outer(plan).max(plan.walk() + 4.0), [0.0, 0.12, -0.12, 0.3, -0.3]);
-        let outside = shifts.map(|it| touching(plan, middle + it, outer + 4.0, 1.0, size));
-        let between =
-            [0.0, 0.15, -0.15].map(|it| Area::new(plan.polar(middle + it, plan.orbit), size));
-        let inside = inward(plan, plan.polar(middle, plan.orbit), size).take(25);
-        let area = room.take_clear(between.into_iter().chain(inside).chain(outside));
-        put(format!("zone.{index}.name"), REGION, text, area);
-    }
     for (id, font, text) in notes(scene) {
         let size = font.size(&text);
         let centre = [0.0, 18.0, -18.0, 36.0].map(|y| Area::new(plan.centre.shifted(0.0, y), size));
@@ -209,7 +197,7 @@ pub(super) fn paint(scene: &Scene<'_>, tiles: &[Tile], room: &mut Room<'_>, item
         let area = room.take_clear(edges(plan, Font::Plain.size(text)));
         put("shares.note".into(), Font::Plain, text.into(), area);
     }
-    if !has_stripes && plan.detail == Detail::Large {
+    if !has_stripes && plan.detail == Detail::Large && plan.boxes.is_none() {
         for (id, text, from, to) in walk::parts(scene) {
             let [from, to] = [from, to].map(|angle| plan.emphasis.drawn(angle));
             let angles = [0.5, 0.42, 0.58, 0.3, 0.7].map(|it| from + (to - from) * it);
@@ -261,11 +249,10 @@ fn notes(scene: &Scene<'_>) -> Vec<(&'static str, Font, String)> {
     if !scene.view.links.clogs.is_empty() {
         notes.push(("held.links", Font::Bold("note held"), "× messages held back".into()));
     }
-    notes.extend(zones::latency(scene).map(|it| ("zone.latency", Font::Plain, it)));
     if scene.overview.is_some() {
         return notes;
     }
-    if has_too_few_tokens(&scene.view.ring) {
+    if has_too_few_tokens(&scene.view.ring) && scene.plan.boxes.is_none() {
         notes.push(("weights.note", Font::Plain, "Weights need more tokens per node".into()));
     }
     if let Some(spread) = &scene.spread {

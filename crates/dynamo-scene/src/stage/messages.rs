@@ -211,7 +211,7 @@ fn paint_flight(
         (area, owner.or_else(|| scene.mechanism(name, message).map(String::from)))
     };
     room.reserve(area);
-    if let Some(text) = text.filter(|_| is_few && scene.plan.band > 140.0) {
+    if let Some(text) = text.filter(|_| is_few && scene.plan.is_roomy()) {
         let size = (text_width(&text, SMALLEST), SMALLEST);
         if let Some(place) = room.take(beside(area, size, 4.0)) {
             let text = centred(place.at, text, SMALLEST);

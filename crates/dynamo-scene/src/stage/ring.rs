@@ -4,7 +4,6 @@ pub(super) mod keys;
 pub(super) mod partition;
 pub(super) mod tokens;
 pub(super) mod walk;
-pub(super) mod zones;
 
 use std::f64::consts::TAU;
 use std::fmt::Display;

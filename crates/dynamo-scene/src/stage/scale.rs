@@ -67,7 +67,9 @@ pub(super) fn paint_switch(scene: &Scene<'_>, room: &mut Room<'_>, items: &mut V
     let plan = scene.plan;
     let has_many_tokens =
         matches!(scene.view.ring.strategy(), Strategy::RandomRanges { tokens: 2.. });
-    let (id, words) = if plan.emphasis.is_magnified() {
+    let (id, words) = if plan.boxes.is_some() {
+        return;
+    } else if plan.emphasis.is_magnified() {
         (SCALE, ["Not to scale", "show the true ring"])
     } else if plan.emphasis.is_declined && scene.has_links {
         (SCALE, ["Magnify", "give the room to this key’s nodes"])
@@ -89,6 +91,9 @@ pub(super) fn paint_switch(scene: &Scene<'_>, room: &mut Room<'_>, items: &mut V
 /// Counts the dots, and says what the stripes are or how much is magnified.
 pub(super) fn paint_notes(scene: &Scene<'_>, room: &mut Room<'_>, items: &mut Vec<Item>) {
     let (plan, small) = (scene.plan, &scene.plan.emphasis.small);
+    if plan.boxes.is_some() {
+        return paint_dot_count(scene, room, items);
+    }
     if let Some(middle) = small.get(small.len() / 2).filter(|node| plan.emphasis.is_dot(**node)) {
         let (text, at) = (format!("{} more", small.len()), plan.nodes[middle].at);
         let (size, angle, radius) =
@@ -106,6 +111,17 @@ pub(super) fn paint_notes(scene: &Scene<'_>, room: &mut Room<'_>, items: &mut Ve
         let most = if plan.form == Form::Virtual { usize::MAX } else { 3 };
         if let Some(area) = room.take_clear(corner_places(plan, (width(&text), 15.0)).take(most)) {
             return items.push(note("scale.note", "note plain", &text, area));
+        }
+    }
+}
+
+/// Counts the dots of all boxes.
+fn paint_dot_count(scene: &Scene<'_>, room: &mut Room<'_>, items: &mut Vec<Item>) {
+    let emphasis = &scene.plan.emphasis;
+    if emphasis.small.first().is_some_and(|node| emphasis.is_dot(*node)) {
+        let text = format!("{} more", emphasis.small.len());
+        if let Some(area) = room.take_clear(edges(scene.plan, (width(&text), LINK))) {
+            paint_link(scene, MORE_NODES, [&text, "list these nodes"], area, items);
         }
     }
 }

@@ -43,7 +43,9 @@ pub(super) fn paint_timers(scene: &Scene<'_>, room: &mut Room<'_>, items: &mut V
         .iter()
         .filter_map(|(timer, span)| Some((timer_look(scene, node, *timer)?, *span)));
     // Without room for their names they would mean nothing.
-    let most = if scene.plan.detail.has_body() && scene.plan.orbit >= NAMED { 4 } else { 0 };
+    let plan = scene.plan;
+    let has_room = if plan.boxes.is_some() { plan.is_roomy() } else { plan.orbit >= NAMED };
+    let most = if plan.detail.has_body() && has_room { 4 } else { 0 };
     let timers: Vec<_> = timers.take(most).collect();
     let widest = timers.iter().map(|it| text_width(it.0.1, SMALLEST)).fold(0.0, f64::max);
     let size = (widest + 20.0, 18.0 * timers.len() as f64);

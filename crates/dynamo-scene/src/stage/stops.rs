@@ -14,7 +14,7 @@ use super::parts::text::{SMALLEST, centred};
 use super::ring::partition;
 use super::tiles::context;
 use super::tiles::tile::Tile;
-use super::{power, ring};
+use super::{boxes, power, ring};
 use crate::layout::area::Area;
 use crate::shape::{Item, Touch};
 
@@ -56,6 +56,9 @@ pub(super) fn paint(scene: &Scene<'_>, board: &Board, items: &mut Vec<Item>) {
             let target = Item::new(CONFLICT, "conflict-target", label.at_least(FINGER).shape(0.0));
             items.push(target.picking(Pick::Key(key.clone())));
         }
+    }
+    if let Some(all) = &scene.plan.boxes {
+        boxes::paint_stops(scene, all, items);
     }
     for tile in &board.tiles {
         let area = tile.area.grown(if tile.detail.has_body() { 2.0 } else { 0.5 });

@@ -8,12 +8,14 @@ pub(super) mod context;
 pub(super) mod nodes;
 mod texts;
 pub(super) mod tile;
+mod zone;
 
 use dynamo_analysis::pick::Pick;
 use dynamo_analysis::requests::trail::Trail;
 use dynamo_core::{ClientId, Endpoint};
 
 use self::tile::Tile;
+use super::board::endpoint;
 use super::parts::footer::Footer;
 use super::parts::quorum::Quorum;
 use super::parts::scene::Scene;
@@ -49,6 +51,9 @@ pub(super) fn of(scene: &Scene<'_>, trail: &Trail, quorum: Option<&Quorum>) -> V
     for (client, place) in plan.clients.iter().filter(|(_, it)| !it.is_hidden) {
         let mut content = clients::content(scene, trail, *client);
         content.footer = tally((*client).into()).or_else(|| context::footer(scene, trail, *client));
+        if place.area.height < place.detail.usual().1 {
+            clients::keep_first_line(&mut content);
+        }
         tiles.push(Tile::new(content, place.detail, place.area));
     }
     // Under fast traffic, tiles would twitch.
@@ -144,6 +149,9 @@ fn is_free(plan: &Plan, tiles: &[Tile], index: usize, seat: Area, area: &Area) -
     let outermost =
         area.corners().map(|it| it.distance(plan.centre)).into_iter().fold(0.0, f64::max);
     let is_placed = match own.is_client() {
+        _ if let Some(boxes) = &plan.boxes => {
+            endpoint(&tiles[index]).is_some_and(|endpoint| boxes.allow(endpoint, area))
+        }
         true => area.distance(plan.centre) >= seat.distance(plan.centre).min(plan.band + plan.rim),
         false => {
             area.distance(plan.centre) >= 0.42 * plan.orbit

@@ -43,7 +43,8 @@ pub(super) struct Plan {
 
 pub(super) struct PlacedBox {
     pub zone: Option<Zone>,
-    pub nodes: Vec<NodeId>,
+    /// Whether it is a data centre that is cut off as a whole.
+    pub is_cut_off: bool,
     pub frame: Frame,
     /// The width that its name may take.
     pub name_width: f64,
@@ -58,7 +59,7 @@ impl Plan {
             clients: Vec::new(),
             height: 0.0,
         };
-        let centres = data_centres(view);
+        let centres = DataCentres::with_changes(view);
         let members = members(view);
         if centres.all().is_empty() {
             plan.add_box(None, members, clients, (0.0, 0.0, width));
@@ -88,6 +89,9 @@ impl Plan {
             let nodes = members.iter().copied().filter(is_here).collect();
             plan.add_box(Some(centre.zone.clone()), nodes, &centre.clients, room);
         }
+        for (placed, centre) in plan.boxes.iter_mut().zip(centres.all()) {
+            placed.is_cut_off = centres.is_cut_off(&centre.zone, &view.links.cuts);
+        }
         if is_row {
             let height = plan.height - top;
             plan.boxes.iter_mut().for_each(|placed| placed.frame.height = height);
@@ -115,7 +119,7 @@ impl Plan {
         let nodes_top = top + PADDING + CLIENT_HEIGHT + LANE;
         let bottom = self.add_nodes(&nodes, (left + PADDING, nodes_top, inner)) + PADDING;
         let frame = Frame { left, top, width, height: bottom - top };
-        self.boxes.push(PlacedBox { zone, nodes, frame, name_width });
+        self.boxes.push(PlacedBox { zone, is_cut_off: false, frame, name_width });
         self.height = self.height.max(bottom);
     }
 
@@ -172,13 +176,6 @@ impl Plan {
         }
         top + rows as f64 * (height + GAP) - GAP
     }
-}
-
-/// The data centres, with one that is still joining or leaving.
-fn data_centres(view: &View) -> DataCentres {
-    let of = |ring| DataCentres::new(ring, &view.links, view.settings.zone_latency.is_some());
-    let (now, later) = (of(&view.ring), of(view.newest().final_ring()));
-    if now.all().len() > later.all().len() { now } else { later }
 }
 
 /// The members, with those that are still joining or leaving.

@@ -40,7 +40,7 @@ pub(super) fn paint(
                 && (outer.top..outer.bottom()).contains(&frame.top)
         };
         cut_off.contains(&endpoint)
-            && !plan.boxes.iter().any(|placed| around(placed.frame) && placed.is_cut_off(cut_off))
+            && !plan.boxes.iter().any(|placed| around(placed.frame) && placed.is_cut_off)
     };
     for (clients, frame) in &plan.clients {
         let is_cut_off = clients.iter().all(|client| shows_own_cut_off((*client).into(), *frame));

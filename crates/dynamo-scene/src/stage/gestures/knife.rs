@@ -34,7 +34,7 @@ pub fn knife(view: &View, size: Size, from: Point, to: Point) -> Option<Knife> {
     }
     let along = Point::new((to.x - from.x) / length, (to.y - from.y) / length);
     let side = |at: Point| (at.x - from.x) * along.y - (at.y - from.y) * along.x;
-    let plan = Plan::of(view, size);
+    let plan = Some(Plan::of(view, size)).filter(|plan| plan.boxes.is_none())?;
     let (left, right): (Vec<_>, Vec<_>) =
         plan.nodes.iter().partition(|(_, spot)| side(spot.at) > 0.0);
     if left.is_empty() || right.is_empty() {

@@ -74,7 +74,7 @@ pub fn lasso(view: &View, size: Size, line: &[Point]) -> Option<Lasso> {
     if length < SHORTEST || first.distance(*last) > length * CLOSED {
         return None;
     }
-    let plan = Plan::of(view, size);
+    let plan = Some(Plan::of(view, size)).filter(|plan| plan.boxes.is_none())?;
     let nodes = plan.nodes.iter().map(|(node, spot)| (Endpoint::Node(*node), spot.at));
     let clients =
         plan.clients.iter().map(|(client, it)| (Endpoint::Client(*client), it.usual().at));

@@ -146,14 +146,21 @@ impl<'a> Room<'a> {
         Some(area)
     }
 
-    /// Takes the first place that is free for bare text, which must not overlap the ring or a
-    /// boundary either.
+    /// Takes the first place that is free for bare text, which must not overlap the ring, a
+    /// boundary or the edge of a box either.
     pub(crate) fn take_clear(&mut self, places: impl IntoIterator<Item = Area>) -> Option<Area> {
         self.take_off_ring(&mut places.into_iter())
     }
 
     fn take_off_ring(&mut self, places: &mut dyn Iterator<Item = Area>) -> Option<Area> {
         let plan = self.plan;
+        if let Some(boxes) = &plan.boxes {
+            return self.take_first(places, &|area| {
+                let is_on_edge = |frame: Area| frame.overlaps(area) && !frame.holds(area);
+                let is_on_link = boxes.links.iter().any(|link| area.is_crossed_by(&link.line));
+                !is_on_link && !boxes.sites.iter().any(|site| is_on_edge(site.frame))
+            });
+        }
         let outer = plan.walk().max(plan.band + plan.half);
         self.take_first(places, &|area| {
             let farthest =

@@ -6,7 +6,7 @@ use crate::shape::{Anchor, Point, Shape};
 /// Widths are for bold text; this factor gives those of regular text.
 pub(in crate::stage) const REGULAR: f64 = 0.9;
 /// The smallest font size. Where text does not fit, less of it is shown.
-pub(in crate::stage) const SMALLEST: f64 = 12.0;
+pub(crate) const SMALLEST: f64 = 12.0;
 
 /// The width of a character as a fraction of the font size.
 fn advance(c: char) -> f64 {

@@ -180,7 +180,7 @@ pub(in crate::stage) fn paint_labels(
             true => Vec::from([with_position(view, key, name.clone()), name, "key".into()]),
             false => Vec::from([format!("MD5({name})"), "key".into()]),
         };
-        let is_roomy = plan.band > 140.0 && key.as_str().len() <= 24;
+        let is_roomy = plan.is_roomy() && key.as_str().len() <= 24;
         let label = place(
             room,
             marker,

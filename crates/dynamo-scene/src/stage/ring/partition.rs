@@ -10,14 +10,15 @@ use crate::layout::area::Area;
 use crate::layout::regions::side_of;
 use crate::mark::cross;
 use crate::shape::{Item, Point, Shape, place};
+use crate::stage::boxes;
 use crate::stage::parts::scene::Scene;
 
 /// The most blocked links that are drawn.
 const LINKS_DRAWN: usize = 160;
 /// The number of fills; names tell further regions apart.
-const FILLS: usize = 4;
+pub(in crate::stage) const FILLS: usize = 4;
 
-fn line(points: &[Point]) -> String {
+pub(in crate::stage) fn line(points: &[Point]) -> String {
     format!("M{}", points.iter().map(|at| place(*at)).collect::<Vec<_>>().join("L"))
 }
 
@@ -60,6 +61,9 @@ pub(in crate::stage) fn barrier(
     if !scene.view.links.cuts.holds_back(from, to) {
         return None;
     }
+    if let Some(part) = boxes::barrier(scene, [from, to], way) {
+        return Some(part);
+    }
     let side = |part: f64| scene.plan.side_at(way.at(part));
     let start = side(0.0);
     let parts = (1..=STEPS).map(|step| f64::from(step) / f64::from(STEPS));
@@ -76,7 +80,7 @@ fn mark(scene: &Scene<'_>, way: &Way) -> f64 {
     [0.5, 0.38, 0.62, 0.26, 0.74].into_iter().find(is_clear).unwrap_or(0.5)
 }
 
-/// The cut links that no boundary explains.
+/// The cut links that neither a boundary nor the link between two boxes explains.
 pub(in crate::stage) fn blocked<'a>(
     scene: &'a Scene<'_>,
 ) -> impl Iterator<Item = (Endpoint, Endpoint)> + 'a {
@@ -85,6 +89,7 @@ pub(in crate::stage) fn blocked<'a>(
     let reached: Map<_, _> =
         clients.map(|(it, _)| (*it, plan.sides.reached_by(view, *it))).collect();
     view.links.cuts.iter().filter(move |pair| match *pair {
+        (from, to) if boxes::are_separated(scene, from, to) => false,
         (Endpoint::Node(a), Endpoint::Node(b)) => plan.sides.side(a) == plan.sides.side(b),
         (Endpoint::Client(client), Endpoint::Node(node))
         | (Endpoint::Node(node), Endpoint::Client(client)) => {

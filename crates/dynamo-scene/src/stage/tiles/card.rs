@@ -1,4 +1,4 @@
-//! The tile of a node in All keys and Gossip: its name and one line, both centred.
+//! The tile of a node in All keys and Gossip: its name, its zone and one line, all centred.
 
 use super::content::{Content, State};
 use crate::layout::area::Area;
@@ -8,6 +8,12 @@ use crate::stage::parts::text::{SMALLEST, centred, fitted_name, text_width};
 
 /// The distance of the name and of the line from the middle.
 const OFFSET: f64 = 9.5;
+/// By how much the name and the line make way for a zone between them.
+const ZONE_ROOM: f64 = 4.0;
+
+fn zone_room(content: &Content, detail: Detail) -> f64 {
+    if content.zone.is_some() && detail.has_body() { ZONE_ROOM } else { 0.0 }
+}
 
 /// Draws the frame and the name. The first role that fits follows the name.
 pub(in crate::stage) fn paint_frame(
@@ -37,8 +43,14 @@ pub(in crate::stage) fn paint_frame(
     items.push(Item::new(
         format!("{id}.name"),
         class,
-        centred(area.at.shifted(0.0, y), text, font),
+        centred(area.at.shifted(0.0, y - zone_room(content, detail)), text, font),
     ));
+    let zone = content.zone.as_ref().filter(|_| detail.has_body());
+    if let Some(text) = zone.and_then(|zone| zone.within(room)) {
+        let class = format!("detail zone{}", look(content));
+        let shape = centred(area.at.shifted(0.0, 0.5), text.clone(), SMALLEST);
+        items.push(Item::new(format!("{id}.zone"), class, shape));
+    }
 }
 
 /// Draws the first note, in the longest wording that fits.
@@ -51,7 +63,8 @@ pub(in crate::stage) fn paint_line(
     let Some(note) = content.notes.first().filter(|_| detail.has_body()) else { return };
     let Some(text) = note.within(area.width).cloned() else { return };
     let (id, class) = (&content.id, format!("detail {}{}", note.style.class(), look(content)));
-    let shape = centred(area.at.shifted(0.0, OFFSET + 0.5), text, SMALLEST);
+    let shape =
+        centred(area.at.shifted(0.0, OFFSET + 0.5 + zone_room(content, detail)), text, SMALLEST);
     items.push(Item::new(format!("{id}.{}", note.name), class, shape));
 }
 

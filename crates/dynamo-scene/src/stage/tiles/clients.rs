@@ -11,6 +11,7 @@ use dynamo_sim::trace::{Access, Ended};
 use dynamo_sim::view::RequestView;
 
 use super::content::{Content, Group, Note, Style};
+use crate::layout::boxes::Site;
 use crate::stage::messages::crowd::is_crowd;
 use crate::stage::parts::scene::Scene;
 
@@ -69,11 +70,26 @@ pub(in crate::stage) fn content(scene: &Scene<'_>, trail: &Trail, client: Client
             false => Note::new("ring", Style::Remark, text).or("has the ring").or("ring"),
         }
     }));
-    let zone = scene.view.links.client_zones().get(&client);
+    let is_in_box = scene.plan.boxes.as_ref().is_some_and(|it| it.site_of(client.into()).is_some());
+    let zone = scene.view.links.client_zones().get(&client).filter(|_| !is_in_box);
     tile.notes
         .extend(zone.map(|it| Note::new("zone", Style::Remark, format!("in {it}")).optional()));
     tile.class = format!("client {tone}{}", scene.mark(&tile.pick));
     tile
+}
+
+/// Reduces a tile to the line with its name. The letters of its versions follow what it did.
+pub(in crate::stage) fn keep_first_line(tile: &mut Content) {
+    let chips = tile.groups.drain(..).flat_map(|group| group.chips);
+    let letters = chips.map(|chip| chip.name).collect::<Vec<_>>().join(" ");
+    tile.roles.truncate(1);
+    if let Some(role) = tile.roles.first_mut().filter(|_| !letters.is_empty()) {
+        let with_letters = role.texts.iter().map(|text| format!("{text} {letters}"));
+        role.texts = with_letters.chain(role.texts.iter().cloned()).collect();
+    }
+    tile.slot = None;
+    tile.footer = None;
+    tile.notes.clear();
 }
 
 fn setback(request: &RequestView) -> &'static str {
@@ -131,7 +147,24 @@ fn describe(scene: &Scene<'_>, request: &RequestView, is_flagged: bool, tile: &m
     }
 }
 
-/// Whom a client reaches, unless that is exactly one side.
+/// The only side that a client reaches, unless its place shows that.
+fn side_among_boxes(scene: &Scene<'_>, client: ClientId, side: usize) -> Option<Note> {
+    let sides = &scene.plan.sides;
+    let boxes = scene.plan.boxes.as_ref().filter(|_| sides.is_split())?;
+    if boxes.are_divided(sides) {
+        return Some(Note::new("reach", Style::Reach, side_label(side + 1)));
+    }
+    let is_reached = |site: &&Site| site.centre.nodes.iter().any(|node| sides.side(*node) == side);
+    if boxes.site_of(client.into()).filter(is_reached).is_some() {
+        return None;
+    }
+    let names: Vec<&str> =
+        boxes.sites.iter().filter(is_reached).map(|it| it.centre.zone.as_str()).collect();
+    let names = names.join(", ");
+    Some(Note::new("reach", Style::Reach, format!("reaches {names}")).or(format!("→ {names}")))
+}
+
+/// Whom a client reaches, unless the picture shows that by its place.
 fn reach(scene: &Scene<'_>, client: ClientId) -> Option<Note> {
     let (view, sides) = (scene.view, &scene.plan.sides);
     if view.links.cuts.is_empty() || !network::clients(view).contains(&client) {
@@ -142,7 +175,7 @@ fn reach(scene: &Scene<'_>, client: ClientId) -> Option<Note> {
     let note = |text: &str| Note::new("reach", Style::Reach, text);
     Some(match reached.len() {
         0 => note("reaches no node").or("isolated"),
-        1 => return None,
+        1 => return side_among_boxes(scene, client, reached[0]),
         2 if sides.count() == 2 => note("reaches both sides").or("both sides").or("1+2"),
         all if all == sides.count() => note("reaches all sides").or("all sides"),
         _ => note(&side_label(numbers.join("+"))).or(numbers.join("+")),

@@ -24,6 +24,7 @@ pub(in crate::stage) enum Style {
     /// The sides of a partition that a client reaches.
     Reach,
     Load,
+    Zone,
     Sign(SignKind),
 }
 
@@ -40,6 +41,7 @@ impl Style {
             Style::Misbelief => "differs-word",
             Style::Reach => "shut",
             Style::Load => "load",
+            Style::Zone => "zone",
             Style::Sign(SignKind::Machine) => "condition",
             Style::Sign(SignKind::Buffer) => "condition buffer",
             Style::Sign(SignKind::Background) => "condition slices",
@@ -80,7 +82,8 @@ impl Note {
     }
 
     pub(crate) fn font(&self) -> f64 {
-        let is_regular = matches!(self.style, Style::Role | Style::Remark | Style::Clock);
+        let is_regular =
+            matches!(self.style, Style::Role | Style::Remark | Style::Clock | Style::Zone);
         SMALLEST * if is_regular { REGULAR } else { 1.0 }
     }
 
@@ -139,6 +142,8 @@ pub(in crate::stage) struct Content {
     /// All that a card would say, for screen readers.
     pub summary: String,
     pub notes: Vec<Note>,
+    /// Its zone, which takes a line that no essential note needs, or else precedes the roles.
+    pub zone: Option<Note>,
     pub footer: Option<Footer>,
     pub has_power: bool,
 }
@@ -159,6 +164,7 @@ impl Content {
             is_card: false,
             summary: String::new(),
             notes: Vec::new(),
+            zone: None,
             footer: None,
             has_power: false,
         }

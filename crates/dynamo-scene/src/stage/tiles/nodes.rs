@@ -14,6 +14,7 @@ use dynamo_core::storage::EngineKind;
 use dynamo_core::{Change, Endpoint, Key, Message, NodeId, Slot, Store, Versioning};
 use dynamo_explain::phrases::beliefs::said;
 use dynamo_explain::phrases::clocks::clock_text;
+use dynamo_explain::phrases::descriptions::side_label;
 use dynamo_explain::phrases::machines::SignKind;
 use dynamo_explain::phrases::replicas::NOT_REPLICA;
 use dynamo_explain::phrases::{Names, machines, members, tooltips};
@@ -22,10 +23,11 @@ use dynamo_sim::view::NodeView;
 
 use super::conditions::missing_sibling;
 use super::content::{Content, Group, Note, State, Style};
+use super::zone;
 use crate::layout::nodes::Form;
 use crate::palette::node_class;
 use crate::stage::parts::scene::Scene;
-use crate::stage::ring;
+use crate::stage::{boxes, ring};
 
 /// The contents of all nodes, given the one that coordinates the shown request.
 pub(in crate::stage) fn contents(
@@ -63,6 +65,7 @@ fn shares(scene: &Scene<'_>) -> Map<NodeId, String> {
     let ring = &scene.view.ring;
     match (scene.plan.form, ring.scale()) {
         _ if !scene.plan.detail.has_body() => Map::new(),
+        (Form::Boxes, _) => Map::new(),
         (Form::Virtual, _) => ring::shares(ring),
         (_, None) => {
             let shares = ring::shares(ring);
@@ -84,6 +87,7 @@ fn blank(scene: &Scene<'_>, node: NodeId, state: &NodeView) -> Content {
     Content {
         state: if state.is_up() { State::Up } else { State::Down },
         has_power: scene.has_power,
+        zone: zone::note(scene, node),
         ..Content::new(format!("node.{node}"), Pick::Node(node), scene.view.name(node))
     }
 }
@@ -110,6 +114,10 @@ fn content(scene: &Scene<'_>, node: NodeId, state: &NodeView, is_coordinator: bo
     if is_primary {
         tile.notes.extend(missing_sibling(scene, node, state));
     }
+    let side = boxes::side(scene, &tile.pick);
+    tile.notes
+        .extend(side.map(|it| Note::new("side", Style::Reach, side_label(it + 1)).optional()));
+    tile.notes.extend(tile.zone.clone());
     tile.notes.extend(medium(scene, state));
     if scene.has_other_keys() {
         tile.notes.extend(other_hints(scene, node, state));

@@ -3,6 +3,7 @@
 mod paint;
 
 use super::content::{Content, Group, Note};
+use super::zone::ZONE;
 use crate::layout::area::Area;
 use crate::layout::detail::Detail;
 use crate::shape::Point;
@@ -128,7 +129,7 @@ impl Tile {
         }
         if self.content.is_client() {
             // A short tile still covers the start of its lane.
-            let above = (detail.usual().1 - self.area.height).max(0.0) / 2.0;
+            let above = (detail.usual().1.min(room.height) - self.area.height).max(0.0) / 2.0;
             self.area.at.y = room.top() + above + self.area.height / 2.0;
             // It leaves its edge of the picture no more than its width requires.
             let play = (room.width - self.width).max(0.0) / 2.0;
@@ -203,6 +204,7 @@ impl Tile {
             && (self.has_long_value()
                 || self.rows > Rows::EachVersion
                 || self.notes.len() < self.essential()
+                || self.zone_in_head().is_some()
                 || self.content.footer.is_some() && !self.has_footer)
     }
 
@@ -293,16 +295,22 @@ impl Tile {
         x + text_width(&name, font) + 5.0
     }
 
+    /// The zone, if it has no line of its own.
+    fn zone_in_head(&self) -> Option<&Note> {
+        self.content.zone.as_ref().filter(|_| !self.shows_note(ZONE))
+    }
+
     /// The roles that fit after the name, each with its text and where the next one would start.
     fn roles(&self) -> Vec<(&Note, &String, f64)> {
         let power = if self.power_inside() { POWER } else { 0.0 };
         let (mut x, end) = (self.after_name(), self.width - 3.0 - power);
         let mut shown = Vec::new();
-        for (index, role) in
-            self.content.roles.iter().enumerate().filter(|_| self.detail < Detail::Tiny)
-        {
+        let roles: Vec<&Note> =
+            self.zone_in_head().into_iter().chain(&self.content.roles).collect();
+        for (index, &role) in roles.iter().enumerate().filter(|_| self.detail < Detail::Tiny) {
             let shortest = |it: &Note| text_width(it.texts.last().map_or("", |it| it), it.font());
-            let later = self.content.roles[index + 1..].iter().filter(|it| it.is_essential);
+            // The zone leaves no room for a role: those that matter are also written beside a tile.
+            let later = roles[index + 1..].iter().filter(|it| it.is_essential && role.name != ZONE);
             let later: f64 = later.map(|it| shortest(it) + 5.0).sum();
             // That it coordinates matters more than its share of the ring.
             let later =
@@ -320,8 +328,13 @@ impl Tile {
         self.rows == Rows::One && self.content.groups.iter().any(|group| group.holder.is_some())
     }
 
+    /// Whether it has a line for something that is wrong or remarkable.
     pub(crate) fn shows_notes(&self) -> bool {
-        !self.notes.is_empty()
+        self.notes.iter().any(|index| self.content.notes[*index].name != ZONE)
+    }
+
+    pub(crate) fn shows_note(&self, name: &str) -> bool {
+        self.notes.iter().any(|index| self.content.notes[*index].name == name)
     }
 
     pub(crate) fn shows_subtitle(&self) -> bool {

@@ -6,6 +6,7 @@ use dynamo_scene::svg;
 use dynamo_session::session::Session;
 use dynamo_session::shown::ring_data::RingData;
 use dynamo_sim::View;
+use dynamo_sim::data_centres::DataCentres;
 use dynamo_sim::trace::EventId;
 
 use super::picture::{SIZES, check_at};
@@ -85,6 +86,8 @@ pub fn faults(sight: &RingData, picture: &Picture) -> Vec<String> {
         "overtake",
         "note",
         "region-name",
+        "site-name",
+        "site-plate",
     ]);
     labels.extend(picture.items.iter().filter(|it| it.id.starts_with("key.label.")));
     let messages = of(&["message", "flying", "held-message"]);
@@ -143,7 +146,31 @@ pub fn faults(sight: &RingData, picture: &Picture) -> Vec<String> {
         fault(island, "is on", "another side");
     }
     check_tiles(&sight.view, picture, &mut faults);
+    check_boxes(sight, picture, &mut faults);
     faults
+}
+
+/// Each tile is in the box of its data centre, and so is each arrow between two tiles of one box.
+fn check_boxes(sight: &RingData, picture: &Picture, faults: &mut Vec<String>) {
+    let centres = DataCentres::of(&sight.view);
+    for centre in centres.all() {
+        let Some(frame) = picture.find(&format!("site.{}", centre.zone)).map(Bounds::of) else {
+            continue;
+        };
+        let nodes = centre.nodes.iter().map(|node| format!("node.{node}"));
+        let clients = centre.clients.iter().map(|client| format!("client.{client}"));
+        let tiles: Vec<&Item> = nodes.chain(clients).filter_map(|id| picture.find(&id)).collect();
+        for tile in &tiles {
+            assert!(frame.contains(Bounds::of(tile)), "{} is outside its box", tile.id);
+        }
+        let is_here = |end: &String| tiles.iter().any(|tile| name(tile) == *end);
+        for arrow in picture.items.iter().filter(|item| has(item, "way")) {
+            let is_local = ends(sight, arrow).is_some_and(|ends| ends.iter().all(is_here));
+            if is_local && points(arrow).iter().any(|at| frame.distance(*at) > 0.0) {
+                faults.push(format!("{} leaves its box", arrow.id));
+            }
+        }
+    }
 }
 
 /// Each node is drawn once, and the coordinator of the shown request is marked inside its tile.

@@ -159,8 +159,12 @@ pub fn check_node_reach<'a>(
     if sides_of(view) > 4 {
         return None;
     }
+    let side = |node: NodeId| match picture.find(&format!("side.node.{node}")) {
+        Some(halo) => halo.class.as_str(),
+        None => picture.side(picture.node(node)),
+    };
     let sides: BTreeMap<NodeId, &str> =
-        view.nodes.keys().map(|node| (*node, picture.side(picture.node(*node)))).collect();
+        view.nodes.keys().map(|node| (*node, side(*node))).collect();
     for (a, b) in sides.keys().flat_map(|a| sides.keys().map(move |b| (*a, *b))) {
         let looks_cut = sides[&a] != sides[&b] || looks_blocked(picture, a.into(), b.into());
         assert_eq!(looks_cut, view.links.cuts.holds_back(a.into(), b.into()), "from {a} to {b}");
@@ -170,7 +174,23 @@ pub fn check_node_reach<'a>(
 
 fn looks_blocked(picture: &Picture, a: Endpoint, b: Endpoint) -> bool {
     let both = |id: String| picture.find(&id).is_some() && picture.find(&(id + ".head")).is_none();
-    picture.find(&format!("cut.link.{a}.{b}")).is_some() || both(format!("cut.link.{b}.{a}"))
+    picture.find(&format!("cut.link.{a}.{b}")).is_some()
+        || both(format!("cut.link.{b}.{a}"))
+        || are_boxes_cut(picture, a, b)
+}
+
+/// The name of the box in which a node or client stands.
+fn box_of(picture: &Picture, end: Endpoint) -> Option<&str> {
+    let kind = if matches!(end, Endpoint::Node(_)) { "node" } else { "client" };
+    let tile = picture.bounds(&format!("{kind}.{end}"));
+    let site = picture.items.iter().find(|it| has(it, "site") && Bounds::of(it).contains(tile))?;
+    site.id.strip_prefix("site.")
+}
+
+fn are_boxes_cut(picture: &Picture, a: Endpoint, b: Endpoint) -> bool {
+    let (Some(one), Some(other)) = (box_of(picture, a), box_of(picture, b)) else { return false };
+    let ids = [format!("site-link.{one}.{other}"), format!("site-link.{other}.{one}")];
+    ids.iter().filter_map(|id| picture.find(id)).any(|link| has(link, "cut-off"))
 }
 
 /// Checks that the picture shows which links work, both among nodes and between clients and nodes.
@@ -185,6 +205,10 @@ fn check_reach(view: &View, picture: &Picture) {
         let reaches = |node: NodeId| {
             !is_cut(client.into(), node.into()) && !is_cut(node.into(), client.into())
         };
+        if picture.items.iter().any(|item| has(item, "site")) {
+            check_client_in_boxes(view, picture, client, &reaches);
+            continue;
+        }
         let reached: BTreeSet<&str> =
             sides.iter().filter(|it| reaches(*it.0)).map(|it| *it.1).collect();
         let side = picture.side(tile.centre());
@@ -199,6 +223,25 @@ fn check_reach(view: &View, picture: &Picture) {
                 is_cut(client.into(), (*node).into())
             );
         }
+    }
+}
+
+/// Without a note, a client reaches the nodes that the picture does not separate from its box.
+fn check_client_in_boxes(
+    view: &View,
+    picture: &Picture,
+    client: ClientId,
+    reaches: &dyn Fn(NodeId) -> bool,
+) {
+    let has_room = picture.bounds(&format!("client.{client}")).width() > 120.0;
+    if !has_room || picture.find(&format!("client.{client}.reach")).is_some() {
+        return;
+    }
+    for node in view.nodes.keys().copied() {
+        let ends = [client.into(), node.into()];
+        let looks_cut =
+            looks_blocked(picture, ends[0], ends[1]) || looks_blocked(picture, ends[1], ends[0]);
+        assert_eq!(looks_cut, !reaches(node), "from {client} to {node}");
     }
 }
 

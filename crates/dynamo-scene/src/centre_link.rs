@@ -1,0 +1,50 @@
+//! What the line between two data centres says, in One key, in Traffic and in an inspector.
+
+use dynamo_core::Duration;
+use dynamo_explain::phrases::length;
+use dynamo_sim::View;
+use dynamo_sim::data_centres::DataCentre;
+use dynamo_sim::latency::Model;
+
+/// The words of one link.
+pub struct LinkWords {
+    /// Whether a partition stops all messages between their nodes, in both directions.
+    pub is_cut: bool,
+    /// The one-way delay, or that the link is cut. It is empty if there is no delay.
+    pub label: String,
+    /// The same as a sentence.
+    pub title: String,
+}
+
+impl LinkWords {
+    /// The words for the link between two data centres.
+    pub fn of(view: &View, one: &DataCentre, other: &DataCentre) -> Self {
+        let (from, to) = (&one.zone, &other.zone);
+        if one.is_separated_from(other, &view.links.cuts) {
+            let title = format!("{from} and {to} cannot reach each other.");
+            return LinkWords { is_cut: true, label: "cut".into(), title };
+        }
+        let delay = view.links.delay_between(from, to);
+        let between = format!("A message between {from} and {to} takes");
+        let (label, title) = match view.settings.zone_latency {
+            Some(latency) => {
+                let total = length(Duration::micros(typical(latency.body) + delay.as_micros()));
+                (format!("~{total}"), format!("{between} about {total}, one way."))
+            }
+            None if delay == Duration::ZERO => (String::new(), format!("{between} no longer.")),
+            None => (length(delay), format!("{between} {} more, one way.", length(delay))),
+        };
+        LinkWords { is_cut: false, label, title }
+    }
+}
+
+/// A typical latency, in microseconds.
+fn typical(model: Model) -> u64 {
+    match model {
+        Model::Uniform(least, most) => least.as_micros().midpoint(most.as_micros()),
+        Model::Constant(time)
+        | Model::Lognormal { median: time, .. }
+        | Model::Exponential(time)
+        | Model::Pareto { least: time, .. } => time.as_micros(),
+    }
+}

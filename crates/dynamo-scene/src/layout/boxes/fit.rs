@@ -1,0 +1,232 @@
+//! Chooses how the boxes are arranged, and how much their nodes and clients show.
+
+use super::frames::key_line;
+use super::members::{Members, Tiles};
+use crate::layout::detail::Detail::{
+    self, Compact, Dot, Large, Mini, Name, Narrow, Number, Small, Tiny,
+};
+use crate::layout::lens::DOT;
+use crate::layout::{MARGIN, Size};
+
+/// Between the edge of a box and what it holds.
+pub(super) const PADDING: f64 = 5.0;
+/// The least height of a lane.
+pub(super) const LEAST_LANE: f64 = 14.0;
+/// The least height of the corridor.
+pub(super) const LEAST_CORRIDOR: f64 = 22.0;
+/// The least distance between two boxes side by side. Their delay then takes two lines.
+pub(super) const LEAST_GAP: f64 = 24.0;
+/// The room for a delay on each side of a box below two others.
+pub(super) const FLANK: f64 = 56.0;
+/// The room above three boxes side by side, for the link between the first and the last.
+pub(super) const BRACKET: f64 = 18.0;
+/// The height of a name, and of a header whose clients have only the line with their names.
+pub(super) const ONE_LINE: f64 = 26.0;
+/// The room that a name keeps beside the clients.
+pub(super) const LEAST_NAME: f64 = 60.0;
+/// The width beside two stacked boxes for clients that belong to neither.
+const OUTSKIRT: f64 = 96.0;
+/// The height that large tiles must leave to the lanes and the corridor, beyond their least.
+const COMFORT: f64 = 70.0;
+/// In boxes with so few nodes, none is a dot.
+const ALWAYS_NAMED: usize = 3;
+
+/// The heights of a header: for large clients, for a value and its context, and for a value alone.
+const TALL: f64 = 96.0;
+const USUAL: f64 = 64.0;
+const LOW: f64 = 49.0;
+
+/// A detail of the nodes with a height of the header.
+type Level = (Detail, f64);
+
+/// Groups of levels, whose members differ only in comfort.
+const VALUES: &[Level] = &[
+    (Large, TALL),
+    (Small, TALL),
+    (Small, USUAL),
+    (Compact, USUAL),
+    (Compact, LOW),
+    (Narrow, USUAL),
+    (Narrow, LOW),
+];
+const VALUES_OF_NODES: &[Level] = &[(Compact, ONE_LINE), (Narrow, ONE_LINE)];
+const LETTERS: &[Level] = &[(Mini, USUAL), (Mini, LOW), (Mini, ONE_LINE)];
+const TINY_LETTERS: &[Level] = &[(Tiny, LOW), (Tiny, ONE_LINE)];
+const NAMES: &[Level] = &[(Name, LOW), (Name, ONE_LINE), (Number, ONE_LINE)];
+
+const NAMED: &[Detail] = &[Name, Number];
+const DOTS: &[Detail] = &[Dot];
+
+/// The levels with the looks of the small nodes, from the pair that shows the most.
+const CHOICES: [(&[Level], &[Detail]); 10] = [
+    (VALUES, NAMED),
+    (VALUES_OF_NODES, NAMED),
+    (VALUES, DOTS),
+    (VALUES_OF_NODES, DOTS),
+    (LETTERS, NAMED),
+    (LETTERS, DOTS),
+    (TINY_LETTERS, NAMED),
+    (TINY_LETTERS, DOTS),
+    (NAMES, NAMED),
+    (NAMES, DOTS),
+];
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) enum Arrangement {
+    /// The last box is below the corridor, and the others are above it.
+    Facing,
+    /// All boxes are above the corridor, for a low picture.
+    Row,
+}
+
+/// One way to draw the boxes.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Fit {
+    pub arrangement: Arrangement,
+    pub tiles: Tiles,
+    pub detail: Detail,
+    /// The look of the nodes that have no tile.
+    pub small: Detail,
+    /// The height of a header that has clients.
+    header: f64,
+}
+
+/// The fit that shows the most. While a panel takes a part of the stage, the boxes keep their
+/// arrangement and their tiles, and show less.
+pub(super) fn choose(members: &[Members], size: Size) -> Option<Fit> {
+    let best = |size: Size, is_allowed: &dyn Fn(&Fit) -> bool| {
+        candidates().find(|fit| is_allowed(fit) && fit.suits(members, size))
+    };
+    let room = size.lens.map(|lens| lens.room).filter(|room| *room != (size.width, size.height));
+    let usual = room.and_then(|(width, height)| best(Size::new(width, height), &|_| true));
+    let kept = usual.and_then(|usual| {
+        let is_alike = |fit: &Fit| fit.arrangement == usual.arrangement && fit.tiles == usual.tiles;
+        best(size, &|fit| is_alike(fit) && fit.detail.has_body())
+    });
+    kept.or_else(|| best(size, &|_| true))
+}
+
+/// All fits, from the best. Boxes that face each other have the straightest ways, which matters more
+/// than further fallbacks or large type.
+fn candidates() -> impl Iterator<Item = Fit> {
+    use Tiles::{FirstFallback, OneFallbackEach, TwoFallbacksEach};
+    let with_tiles = CHOICES.into_iter().flat_map(|(levels, looks)| {
+        variants(levels, looks, &[TwoFallbacksEach, OneFallbackEach, FirstFallback])
+    });
+    with_tiles.chain(variants(NAMES, DOTS, &[Tiles::None]))
+}
+
+fn variants(levels: &[Level], looks: &[Detail], seatings: &[Tiles]) -> Vec<Fit> {
+    let mut fits = Vec::new();
+    for arrangement in [Arrangement::Facing, Arrangement::Row] {
+        for &tiles in seatings {
+            for &(detail, header) in levels {
+                fits.extend(looks.iter().map(|&small| Fit {
+                    arrangement,
+                    tiles,
+                    detail,
+                    small,
+                    header,
+                }));
+            }
+        }
+    }
+    fits
+}
+
+impl Fit {
+    /// How many boxes are above the corridor.
+    pub(super) fn upper_count(&self, members: &[Members]) -> usize {
+        members.len() - usize::from(self.arrangement == Arrangement::Facing)
+    }
+
+    /// The least distance between two nodes. A client's arrow to another box passes through it.
+    pub(super) fn gate(&self) -> f64 {
+        self.detail.gate().clamp(6.0, 14.0)
+    }
+
+    pub(super) fn row_height(&self) -> f64 {
+        self.detail.with_footer().1.max(Number.size().1)
+    }
+
+    pub(super) fn header_height(&self, members: &[Members]) -> f64 {
+        if has_own_clients(members) { self.header } else { ONE_LINE }
+    }
+
+    /// How many dots stand in a column.
+    pub(super) fn dots_per_column(&self) -> usize {
+        (self.row_height() / DOT) as usize
+    }
+
+    /// The widths of what stands in the row of a box: its nodes, and then its dots as one block.
+    pub(super) fn widths(&self, own: &Members) -> Vec<f64> {
+        let small: Vec<_> = own.small(self.tiles).collect();
+        let mut widths = Vec::new();
+        for (node, _) in &own.nodes {
+            if !small.contains(node) {
+                widths.push(self.detail.size().0);
+            } else if self.small != Dot {
+                widths.push(self.small.size().0);
+            }
+        }
+        if self.small == Dot && !small.is_empty() {
+            widths.push(DOT * small.len().div_ceil(self.dots_per_column()) as f64);
+        }
+        widths
+    }
+
+    /// The least width of a box.
+    pub(super) fn box_width(&self, own: &Members) -> f64 {
+        let row: f64 = self.widths(own).iter().map(|width| width + self.gate()).sum();
+        (row - self.gate()).max(LEAST_NAME + Name.size().0) + 2.0 * PADDING
+    }
+
+    /// The width that two stacked boxes leave to clients, if the setup puts none into a box.
+    pub(super) fn outskirt(&self, members: &[Members]) -> f64 {
+        let is_stacked = self.upper_count(members) == 1;
+        if is_stacked && !has_own_clients(members) { OUTSKIRT } else { 0.0 }
+    }
+
+    /// The height that is left once the lanes and the corridor have their least.
+    pub(super) fn spare_height(&self, members: &[Members], size: Size) -> f64 {
+        let one_box = PADDING + self.header_height(members) + self.row_height() + 2.0 * LEAST_LANE;
+        let boxes = match self.arrangement {
+            Arrangement::Facing => 2.0 * one_box,
+            Arrangement::Row => one_box + self.above_row(members) + self.below_row(members),
+        };
+        size.height - key_line(size).bottom() - 2.0 - boxes - LEAST_CORRIDOR - MARGIN
+    }
+
+    /// The height above boxes side by side.
+    pub(super) fn above_row(&self, members: &[Members]) -> f64 {
+        if self.upper_count(members) > 2 { BRACKET } else { 0.0 }
+    }
+
+    /// The height below the corridor of boxes side by side, for clients that belong to none.
+    pub(super) fn below_row(&self, members: &[Members]) -> f64 {
+        if has_own_clients(members) { 0.0 } else { self.header }
+    }
+
+    fn suits(&self, members: &[Members], size: Size) -> bool {
+        let comfort = if self.detail < Compact { COMFORT } else { 0.0 };
+        let has_needless_dots =
+            self.small == Dot && members.iter().all(|own| own.nodes.len() <= ALWAYS_NAMED);
+        if self.spare_height(members, size) < comfort || has_needless_dots {
+            return false;
+        }
+        // A bare number would pass for a rank.
+        let has_bare_numbers = self.small == Number
+            && members.iter().any(|own| !own.has_short_names && own.small(self.tiles).count() > 0);
+        let width = key_line(size).width - self.outskirt(members);
+        let (upper, lower) = members.split_at(self.upper_count(members));
+        let row: f64 = upper.iter().map(|own| self.box_width(own) + LEAST_GAP).sum();
+        let flanks = if upper.len() > 1 { 2.0 * FLANK } else { 0.0 };
+        !has_bare_numbers
+            && row - LEAST_GAP <= width
+            && lower.iter().all(|own| self.box_width(own) + flanks <= width)
+    }
+}
+
+fn has_own_clients(members: &[Members]) -> bool {
+    members.iter().any(|own| !own.clients.is_empty())
+}
