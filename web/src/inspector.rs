@@ -1,7 +1,7 @@
 //! The inspector: details of the selection.
 
 mod client;
-pub(crate) mod data_centre;
+mod data_centre;
 mod key;
 mod layout;
 pub(super) mod message;

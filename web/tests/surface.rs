@@ -1,6 +1,7 @@
 //! The table of `src/state/surface.rs`, row by row.
 
 use dynamo_session::address;
+use dynamo_session::commands::data_centre::CentreFault::{Crash, Partition, Slow};
 use dynamo_session::course::study::Reader;
 use dynamo_session::session::{Action, Select, Session};
 use dynamo_session::tool::Tool;
@@ -200,4 +201,23 @@ fn an_embed_of_free_play_keeps_its_controls_in_an_example() {
     let in_example = Surface::new(&free_play, false, &at(EXAMPLE));
     assert_eq!(row(in_example), row(surface("embed", &Session::default())));
     assert!(!surface("embed", &at(EXAMPLE)).action_bar);
+}
+
+#[test]
+fn a_data_centre_offers_only_the_faults_of_its_surface_or_its_exercise() {
+    let offered = |query: &str, session: &Session| {
+        let mut faults = vec![Partition, Crash, Slow];
+        faults.retain(|fault| surface(query, session).offers_fault(*fault, session));
+        faults
+    };
+    let example = at(EXAMPLE);
+    assert_eq!(offered("", &example), [Partition, Crash, Slow]);
+    assert_eq!(offered("embed&controls=put,crash", &example), [Crash]);
+    assert_eq!(offered("embed&controls=partition", &example), [Partition]);
+    for query in ["embed&controls=time&power", "embed&controls=none", "embed&controls=put", "print"]
+    {
+        assert_eq!(offered(query, &example), [], "{query}");
+    }
+    assert_eq!(offered("", &lesson()), []);
+    assert_eq!(offered("", &exercise()), [Crash]);
 }

@@ -1,6 +1,7 @@
 // While the key and the membership stay the same, only messages move, and every sentence is whole.
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
+import { THREE_DATA_CENTRES } from "../helpers/data-centres.mjs";
 import { expect } from "../helpers/expect.mjs";
 import { journey } from "../helpers/journey.mjs";
 import { button, chooseClient, cleanInBothThemes, notice, rested, seek, text } from "../helpers/page.mjs";
@@ -24,7 +25,7 @@ function places() {
     all[name] = [x + width / 2, y + height / 2];
   };
   note("the ring", document.querySelector(".stage-field"));
-  for (const tile of document.querySelectorAll(".stage .node, .stage .client")) note(tile.dataset.id, tile);
+  for (const tile of document.querySelectorAll(".stage :is(.node, .client, .site)")) note(tile.dataset.id, tile);
   const controls = document.querySelectorAll(":is(.write, .cluster, .action-row, .transport, .modes) :is(button, input, select, textarea, summary)");
   // A phone has the offer of a replay below the switches, where it makes room for itself.
   const passing = ".write > .pane *, #merge-open, .status-remedies *, .status-toggle, .is-compact > .cluster > :last-child *";
@@ -129,6 +130,19 @@ for (const [name, screen] of [["a laptop", LAPTOP], ["a phone", PHONE], ["the RE
       assert.equal(firsts.size, nodes, "the keys are in all ranges");
     }));
   }
+
+  eachSeed(import.meta, 1, (seed) => journey(`on ${name} three data centres, their clients and the controls hold still`, screen, async ({ page }) => {
+    const below = randomIntegers(seed, name);
+    await page.evaluate((script) => dynamo.open(script), THREE_DATA_CENTRES);
+    await drawn(await rendered(page));
+    await expect(page.locator(".stage .site")).toHaveCount(3);
+    const faults = [];
+    for (const [index, [action, control]] of story(page, below, true).entries()) {
+      if (["Put", "Get"].includes(action)) await inForm(page, () => chooseClient(page, `c${1 + below(3)}`));
+      faults.push(...(await press(page, control)).map((fault) => `click ${index + 1} (${action}): ${fault}`));
+    }
+    assert.deepEqual(faults, []);
+  }));
 }
 
 journey("on a phone N, R and W are in view, and open in the place of the fields", PHONE, async ({ page }) => {

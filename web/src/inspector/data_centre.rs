@@ -5,8 +5,8 @@ use dynamo_explain::phrases::descriptions::data_centre_state;
 use dynamo_explain::phrases::machines::worst_fault;
 use dynamo_explain::phrases::{Tone, descriptions};
 use dynamo_scene::centre_link::LinkWords;
-use dynamo_session::commands::data_centre::{CentreAction, CentreFault, actions};
-use dynamo_session::session::{Action, Session};
+use dynamo_session::commands::data_centre::{CentreAction, actions};
+use dynamo_session::session::Action;
 use dynamo_session::shown::Shown;
 use dynamo_sim::data_centres::{DataCentre, DataCentres};
 use itertools::Itertools;
@@ -16,7 +16,6 @@ use super::layout::{section, tile, tiles, title};
 use super::operations::history;
 use crate::kit::lock::for_command;
 use crate::kit::tag;
-use crate::platform::controls::Control;
 use crate::state::store::Dispatch;
 use crate::state::surface::Surface;
 use crate::totals::table;
@@ -38,24 +37,12 @@ pub(crate) fn inspect(shown: &Shown, dispatch: &Dispatch, zone: &Zone) -> Html {
     ])
 }
 
-/// Whether the surface and the activity offer a fault.
-pub(crate) fn is_offered(fault: CentreFault, session: &Session, surface: Surface) -> bool {
-    if let Some(study) = session.document.followed_lesson() {
-        return surface.commands && fault.is_in_exercise(study);
-    }
-    match (surface.chosen, fault) {
-        (None, _) => surface.commands,
-        (Some(chosen), CentreFault::Partition) => chosen.has(Control::Partition),
-        (Some(chosen), CentreFault::Crash) => chosen.has(Control::Crash),
-        (Some(_), CentreFault::Slow) => false,
-    }
-}
-
 fn buttons(shown: &Shown, dispatch: &Dispatch, zone: &Zone) -> Html {
     let Shown { run, view, .. } = &shown.in_turn();
     let session = dispatch.session();
     let mut offered = actions(run, view, zone);
-    offered.retain(|action| is_offered(action.fault, &session, Surface::of(&session)));
+    let surface = Surface::of(&session);
+    offered.retain(|action| surface.offers_fault(action.fault, &session));
     let mut buttons = Vec::new();
     for own in offered.chunk_by(|one, other| one.fault == other.fault) {
         for (index, CentreAction { fault, label, name, input }) in own.iter().enumerate() {

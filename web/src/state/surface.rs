@@ -16,6 +16,7 @@
 //! | embed with a list of `controls` | the listed ones, and a figure's | yes | no | no | no |
 //! | embed, `time` or `none` | a figure's | with `time` | no | no | no |
 
+use dynamo_session::commands::data_centre::CentreFault;
 use dynamo_session::session::Session;
 use dynamo_session::tool::Tool;
 use yew::prelude::*;
@@ -181,6 +182,19 @@ impl Surface {
     /// Whether the user can choose the period that the figures of traffic count.
     pub(crate) fn chooses_period(self, session: &Session) -> bool {
         self.commands && session.offers().controls
+    }
+
+    /// Whether the inspector of a data centre offers a fault.
+    pub(crate) fn offers_fault(self, fault: CentreFault, session: &Session) -> bool {
+        if let Some(study) = session.document.followed_lesson() {
+            return self.commands && fault.is_in_exercise(study);
+        }
+        match (self.chosen, fault) {
+            (None, _) => self.commands,
+            (Some(chosen), CentreFault::Partition) => chosen.has(Control::Partition),
+            (Some(chosen), CentreFault::Crash) => chosen.has(Control::Crash),
+            (Some(_), CentreFault::Slow) => false,
+        }
     }
 
     /// Whether it is an embed with nothing but its picture.

@@ -40,6 +40,9 @@ pub(crate) const NAME_FONT: f64 = 14.0;
 /// The width of the sign after that name, which says that it can be pressed.
 pub(crate) const MENU_WIDTH: f64 = 22.0;
 
+/// The height that a lane keeps when a tile grows.
+const KEPT_LANE: f64 = 14.0;
+
 pub(crate) struct Boxes {
     pub sites: Vec<Site>,
     pub links: Vec<Link>,
@@ -101,7 +104,7 @@ impl Boxes {
         let room = match endpoint {
             Endpoint::Client(_) => site.header,
             Endpoint::Node(_) => {
-                let spare = site.outer_lane().min(site.inner_lane()) - fit::LEAST_LANE;
+                let spare = (site.outer_lane().min(site.inner_lane()) - KEPT_LANE).max(0.0);
                 Area::new(site.row.at, (site.row.width, site.row.height + 2.0 * spare))
             }
         };

@@ -12,7 +12,7 @@ use super::overview::arrows::Arrow;
 use super::overview::spokes::Spokes;
 use super::overview::{all_keys, gossip, outage};
 use super::parts::quorum::Quorum;
-use super::parts::room::{Room, Taken, edges};
+use super::parts::room::{Room, Taken, edges, take_end};
 use super::parts::scene::Scene;
 use super::parts::text::{SMALLEST, text_width};
 use super::ring::{keys, partition, walk};
@@ -90,6 +90,9 @@ impl Board {
         overlap::paint_labels(scene, tiles, &mut room, labels);
         let mut line = plan.line.unwrap_or_default();
         *button = heal(scene, &mut room, &mut line);
+        if let Some(tile) = coordinator.filter(|_| !has_ring) {
+            labels::paint_coordinator_in_line(tile, &mut line, labels);
+        }
         let headline = headline::paint(scene, line, labels);
         *key = headline.key;
         if !scene.is_fast {
@@ -238,11 +241,4 @@ fn heal_among_boxes(
     }
     let text = if scene.plan.sides.count() > 2 { "Heal all" } else { "Heal" };
     (text, take_end(line, width(text)))
-}
-
-/// Takes some width from the right end of a line.
-fn take_end(line: &mut Area, width: f64) -> Area {
-    let area = Area::from_corner(line.right() - width, line.top(), (width, line.height));
-    *line = Area::from_corner(line.left(), line.top(), (line.width - width - 4.0, line.height));
-    area
 }

@@ -7,7 +7,7 @@ use dynamo_explain::phrases::descriptions::side_label;
 use dynamo_sim::english;
 
 use super::overview::spokes::MOST_NAMED;
-use super::parts::room::{Room, beside, edges, inward, touching};
+use super::parts::room::{Room, beside, edges, inward, take_end, touching};
 use super::parts::scene::Scene;
 use super::parts::text::{REGULAR, SMALLEST, centred, text_width};
 use super::ring::walk;
@@ -97,8 +97,7 @@ pub(super) fn paint_distant_coordinator(
     room: &mut Room<'_>,
     items: &mut Vec<Item>,
 ) {
-    let is_named = tile.shows_role() || items.iter().any(|item| item.id == "coordinator");
-    if is_named || tile.content.is_client() {
+    if !lacks_name(tile, items) {
         return;
     }
     let text = format!("{} coordinator", tile.content.name);
@@ -106,12 +105,30 @@ pub(super) fn paint_distant_coordinator(
         room.reserve(area);
         return paint_tag(tile, area, ("coordinator", "gather tag", "ack"), &text, items);
     }
+    // The edges of the picture may be inside another box.
+    if scene.plan.boxes.is_some() {
+        return;
+    }
     // A tag at the edge would seem to belong to another node, so this is a sentence.
     let text = format!("{} coordinates", tile.content.name);
     let places = || edges(scene.plan, Font::Plain.size(&text));
     if let Some(area) = room.take_clear(places()).or_else(|| room.take(places())) {
         items.push(Font::Plain.item("coordinator".into(), text, area));
     }
+}
+
+/// Names it in the line of the key, if boxes have left no other room.
+pub(super) fn paint_coordinator_in_line(tile: &Tile, line: &mut Area, items: &mut Vec<Item>) {
+    if lacks_name(tile, items) {
+        let text = format!("{} coordinates", tile.content.name);
+        let area = take_end(line, Font::Plain.size(&text).0);
+        items.push(Font::Plain.item("coordinator".into(), text, area));
+    }
+}
+
+/// Whether a coordinating node is not yet called that.
+fn lacks_name(tile: &Tile, items: &[Item]) -> bool {
+    !tile.content.is_client() && !tile.shows_role() && items.iter().all(|it| it.id != "coordinator")
 }
 
 /// Writes "down" or "hint" beside each tile that is too small for the word.

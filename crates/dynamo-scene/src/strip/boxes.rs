@@ -1,6 +1,7 @@
 //! The boxes of the data centres, and the links between them.
 
 use dynamo_analysis::pick::Pick;
+use dynamo_core::Zone;
 use dynamo_explain::phrases::descriptions;
 use dynamo_sim::View;
 use dynamo_sim::data_centres::DataCentres;
@@ -13,24 +14,21 @@ use crate::stage::fitted;
 
 /// How far the link between the first and the last box runs below them.
 const DROP: f64 = 9.0;
+/// The height of the target on a name.
+const HEADER: f64 = 44.0;
 
 pub(super) fn paint(view: &View, plan: &Plan, items: &mut Vec<Item>) {
     let centres = DataCentres::with_changes(view);
     for (index, placed) in plan.boxes.iter().enumerate() {
         let class = if placed.is_cut_off { "strip-box cut-off" } else { "strip-box" };
         let frame = Item::new(format!("box.{index}"), class, placed.frame.shape(10.0));
-        items.push(match &placed.zone {
-            Some(zone) => frame
-                .titled(descriptions::data_centre(view, &centres, zone))
-                .picking(Pick::DataCentre(zone.clone()))
-                .stopping(),
-            None => frame,
-        });
-        if let Some(zone) = &placed.zone {
-            let at =
-                Point::new(placed.frame.left + PADDING + 2.0, placed.frame.top + PADDING + FONT);
-            let name = fitted(zone.as_str(), FONT * 0.9, placed.name_width);
-            items.push(label(format!("box.{index}.name"), "strip-name", at, name, Anchor::Start));
+        match &placed.zone {
+            Some(zone) => {
+                items.push(frame.picking(Pick::DataCentre(zone.clone())));
+                let title = descriptions::data_centre(view, &centres, zone);
+                paint_name(format!("box.{index}"), placed, zone, title, items);
+            }
+            None => items.push(frame),
         }
         for (other_index, other) in
             plan.boxes.iter().enumerate().skip(index + 1).filter(|_| plan.has_links)
@@ -39,6 +37,17 @@ pub(super) fn paint(view: &View, plan: &Plan, items: &mut Vec<Item>) {
             paint_link(view, &centres, id, [placed, other], other_index == index + 1, items);
         }
     }
+}
+
+/// The name, and the target on it at which the keyboard stops.
+fn paint_name(id: String, placed: &PlacedBox, zone: &Zone, title: String, items: &mut Vec<Item>) {
+    let Frame { left, top, .. } = placed.frame;
+    let target = Frame { left, top, width: placed.name_width + PADDING, height: HEADER };
+    let stop = Item::new(format!("{id}.stop"), "strip-stop", target.shape(10.0));
+    items.push(stop.titled(title).picking(Pick::DataCentre(zone.clone())).stopping());
+    let at = Point::new(left + PADDING + 2.0, top + PADDING + FONT);
+    let name = fitted(zone.as_str(), FONT * 0.9, placed.name_width);
+    items.push(label(id + ".name", "strip-name", at, name, Anchor::Start));
 }
 
 /// Neighbours are linked across their gap, and others below the box between them.

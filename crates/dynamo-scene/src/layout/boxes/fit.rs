@@ -1,21 +1,21 @@
 //! Chooses how the boxes are arranged, and how much their nodes and clients show.
 
-use super::frames::key_line;
+use super::frames::{LABEL, key_line};
 use super::members::{Members, Tiles};
+use crate::layout::Size;
 use crate::layout::detail::Detail::{
     self, Compact, Dot, Large, Mini, Name, Narrow, Number, Small, Tiny,
 };
 use crate::layout::lens::DOT;
-use crate::layout::{MARGIN, Size};
 
 /// Between the edge of a box and what it holds.
-pub(super) const PADDING: f64 = 5.0;
+pub(super) const PADDING: f64 = 4.0;
 /// The least height of a lane.
-pub(super) const LEAST_LANE: f64 = 14.0;
+pub(super) const LEAST_LANE: f64 = 11.0;
 /// The least height of the corridor.
-pub(super) const LEAST_CORRIDOR: f64 = 22.0;
+pub(super) const LEAST_CORRIDOR: f64 = 21.0;
 /// The least distance between two boxes side by side. Their delay then takes two lines.
-pub(super) const LEAST_GAP: f64 = 24.0;
+pub(super) const LEAST_GAP: f64 = 22.0;
 /// The room for a delay on each side of a box below two others.
 pub(super) const FLANK: f64 = 56.0;
 /// The room above three boxes side by side, for the link between the first and the last.
@@ -26,8 +26,10 @@ pub(super) const ONE_LINE: f64 = 26.0;
 pub(super) const LEAST_NAME: f64 = 60.0;
 /// The width beside two stacked boxes for clients that belong to neither.
 const OUTSKIRT: f64 = 96.0;
-/// The height that large tiles must leave to the lanes and the corridor, beyond their least.
-const COMFORT: f64 = 70.0;
+/// The height that the lanes and the corridor get beyond their least, before clients show values and
+/// before tiles are large.
+const COMFORT: f64 = 16.0;
+const LARGE_COMFORT: f64 = 90.0;
 /// In boxes with so few nodes, none is a dot.
 const ALWAYS_NAMED: usize = 3;
 
@@ -142,7 +144,7 @@ impl Fit {
 
     /// The least distance between two nodes. A client's arrow to another box passes through it.
     pub(super) fn gate(&self) -> f64 {
-        self.detail.gate().clamp(6.0, 14.0)
+        if self.detail.has_values() { self.detail.gate().min(14.0) } else { 5.0 }
     }
 
     pub(super) fn row_height(&self) -> f64 {
@@ -175,16 +177,26 @@ impl Fit {
         widths
     }
 
+    /// The width before the first node of a box. It keeps the ways of stacked boxes off their delay.
+    pub(super) fn indent(&self, own: &Members, members: &[Members]) -> f64 {
+        let first = self.widths(own).first().copied().unwrap_or_default();
+        if self.is_stacked(members) { (LABEL.0 - first / 2.0).max(0.0) } else { 0.0 }
+    }
+
     /// The least width of a box.
-    pub(super) fn box_width(&self, own: &Members) -> f64 {
+    pub(super) fn box_width(&self, own: &Members, members: &[Members]) -> f64 {
         let row: f64 = self.widths(own).iter().map(|width| width + self.gate()).sum();
-        (row - self.gate()).max(LEAST_NAME + Name.size().0) + 2.0 * PADDING
+        let row = self.indent(own, members) + row - self.gate();
+        row.max(LEAST_NAME + Name.size().0) + 2.0 * PADDING
     }
 
     /// The width that two stacked boxes leave to clients, if the setup puts none into a box.
     pub(super) fn outskirt(&self, members: &[Members]) -> f64 {
-        let is_stacked = self.upper_count(members) == 1;
-        if is_stacked && !has_own_clients(members) { OUTSKIRT } else { 0.0 }
+        if self.is_stacked(members) && !has_own_clients(members) { OUTSKIRT } else { 0.0 }
+    }
+
+    fn is_stacked(&self, members: &[Members]) -> bool {
+        self.upper_count(members) == 1
     }
 
     /// The height that is left once the lanes and the corridor have their least.
@@ -194,7 +206,7 @@ impl Fit {
             Arrangement::Facing => 2.0 * one_box,
             Arrangement::Row => one_box + self.above_row(members) + self.below_row(members),
         };
-        size.height - key_line(size).bottom() - 2.0 - boxes - LEAST_CORRIDOR - MARGIN
+        size.height - key_line(size).bottom() - 2.0 - boxes - LEAST_CORRIDOR - 2.0
     }
 
     /// The height above boxes side by side.
@@ -208,7 +220,11 @@ impl Fit {
     }
 
     fn suits(&self, members: &[Members], size: Size) -> bool {
-        let comfort = if self.detail < Compact { COMFORT } else { 0.0 };
+        let comfort = match self.detail {
+            Large | Small => LARGE_COMFORT,
+            _ if self.header > ONE_LINE => COMFORT,
+            _ => 0.0,
+        };
         let has_needless_dots =
             self.small == Dot && members.iter().all(|own| own.nodes.len() <= ALWAYS_NAMED);
         if self.spare_height(members, size) < comfort || has_needless_dots {
@@ -219,11 +235,11 @@ impl Fit {
             && members.iter().any(|own| !own.has_short_names && own.small(self.tiles).count() > 0);
         let width = key_line(size).width - self.outskirt(members);
         let (upper, lower) = members.split_at(self.upper_count(members));
-        let row: f64 = upper.iter().map(|own| self.box_width(own) + LEAST_GAP).sum();
+        let row: f64 = upper.iter().map(|own| self.box_width(own, members) + LEAST_GAP).sum();
         let flanks = if upper.len() > 1 { 2.0 * FLANK } else { 0.0 };
         !has_bare_numbers
             && row - LEAST_GAP <= width
-            && lower.iter().all(|own| self.box_width(own) + flanks <= width)
+            && lower.iter().all(|own| self.box_width(own, members) + flanks <= width)
     }
 }
 

@@ -12,13 +12,15 @@ use crate::layout::{MARGIN, Size};
 use crate::shape::Point;
 
 /// The room of a delay on one line.
-const LABEL: (f64, f64) = (50.0, 16.0);
+pub(super) const LABEL: (f64, f64) = (50.0, 16.0);
 /// The distance between two boxes side by side, where there is room for it.
 const GAP: f64 = LABEL.0 + 12.0;
 /// How much of the spare height each lane takes, and the most that it grows by.
 const LANE_SHARE: f64 = 0.16;
 const MOST_LANE_GROWTH: f64 = 30.0;
 const MOST_CORRIDOR: f64 = 110.0;
+/// Boxes get this width before the gaps between them widen.
+const ROOMY: f64 = 200.0;
 /// A box is no wider than this, unless its nodes need more.
 const WIDEST: f64 = 460.0;
 /// The distance of a vertical link from the side of its upper box.
@@ -63,8 +65,8 @@ pub(super) fn place(members: &[Members], fit: &Fit, size: Size) -> Boxes {
     let corridor = Area::from_corner(line.left(), top + heights.total(), (width, corridor_height));
 
     let (upper, lower) = members.split_at(fit.upper_count(members));
-    let mut needs: Vec<f64> = upper.iter().map(|own| fit.box_width(own)).collect();
-    let lower_need = lower.first().map_or(0.0, |own| fit.box_width(own));
+    let mut needs: Vec<f64> = upper.iter().map(|own| fit.box_width(own, members)).collect();
+    let lower_need = lower.first().map_or(0.0, |own| fit.box_width(own, members));
     // Stacked boxes are equally wide.
     if let [only] = &mut needs[..] {
         *only = only.max(lower_need);
@@ -98,7 +100,7 @@ pub(super) fn place(members: &[Members], fit: &Fit, size: Size) -> Boxes {
 fn share(needs: &[f64], width: f64) -> (Vec<f64>, f64) {
     let gaps = (needs.len() - 1) as f64;
     let widest = needs.iter().copied().fold(0.0, f64::max);
-    let has_wide_gaps = widest * needs.len() as f64 + GAP * gaps <= width;
+    let has_wide_gaps = widest.max(ROOMY) * needs.len() as f64 + GAP * gaps <= width;
     let gap = if has_wide_gaps { GAP } else { LEAST_GAP };
     let mut descending = needs.to_vec();
     descending.sort_by(|one, other| other.total_cmp(one));

@@ -27,8 +27,10 @@ pub(super) fn of_nodes(members: &[Members], fit: &Fit, boxes: &Boxes) -> Map<Nod
     for (own, site) in members.iter().zip(&boxes.sites) {
         let widths = fit.widths(own);
         let free = site.row.width - widths.iter().sum::<f64>();
-        let gate = (free / widths.len() as f64).clamp(fit.gate(), WIDEST_GATE);
-        let mut left = site.row.left() + (free - gate * (widths.len() as f64 - 1.0)) / 2.0;
+        let indent = fit.indent(own, members);
+        let gate = ((free - indent) / widths.len() as f64).clamp(fit.gate(), WIDEST_GATE);
+        let margin = (free - gate * (widths.len() as f64 - 1.0)) / 2.0;
+        let mut left = site.row.left() + margin.max(indent);
         let dots: Vec<NodeId> = own.small(fit.tiles).filter(|_| fit.small == Dot).collect();
         let named = site.centre.nodes.iter().filter(|node| !dots.contains(node));
         for (node, width) in named.zip(widths) {
@@ -97,15 +99,15 @@ fn fill_header(site: &mut Site) -> Vec<(ClientId, Place)> {
     let whole_name = text_width(site.centre.zone.as_str(), NAME_FONT) + MENU_WIDTH + 6.0;
     let count_in =
         |name: f64, (each, _): (f64, f64)| ((header.width - name) / (each + GAP)) as usize;
-    let best = |name: f64, least: Detail| {
-        let levels = CLIENT_LEVELS.into_iter().filter(|level| *level <= least);
+    let best = |name: f64| {
+        let levels = CLIENT_LEVELS.into_iter();
         let mut rooms = levels.filter_map(|level| Some((level, room_of(level, header.height)?)));
         rooms.find(|(_, room)| count_in(name, *room) >= site.centre.clients.len())
     };
-    // A long name is shortened only if its clients would otherwise show no letters.
+    // A name is shortened only if a client would otherwise be missing.
     let small_name = text_width(site.centre.zone.as_str(), SMALLEST) + 6.0;
     let short_name = small_name.min(LEAST_NAME);
-    let fitting = best(small_name, Mini).or_else(|| best(short_name, Number));
+    let fitting = best(small_name).or_else(|| best(short_name));
     let (detail, room) = fitting.unwrap_or((Number, Number.size()));
     let shown = count_in(short_name, room).min(site.centre.clients.len());
     let left = header.right() - (room.0 + GAP) * shown as f64;

@@ -161,7 +161,8 @@ fn curves_of_nodes(boxes: &Boxes, [one, other]: [End<'_>; 2], course: Course) ->
     let to = course.port(&other.area, site.facing, one.area.at.x, -inward);
     let (start, room, span) = match site.centre.zone == other_site.centre.zone {
         true => (edge(&site.row, site.facing), site.inner_lane(), site.frame.width),
-        false => (boxes.corridor.top(), boxes.corridor.height, boxes.corridor.width),
+        // The lower part of the corridor is left to the ways into the lower box.
+        false => (boxes.corridor.top(), 0.6 * boxes.corridor.height, boxes.corridor.width),
     };
     // A longer way passes outside the shorter ones.
     let usual = 0.4 + 0.45 * across.abs() / span;

@@ -133,7 +133,9 @@ pub(in crate::stage) fn paint(scene: &Scene<'_>, trail: &Trail, items: &mut Vec<
         if let Some((why, end)) = hop.loss.zip(end) {
             items.push(Item::new(id, "way lost", Shape::Path { d: way.line(end) }));
             // The cross would seem to stop the other message, and the partition explains this one.
-            if why == Loss::Cut && is_passed(scene, &hops, way.at(end), CROSS_CLEARANCE) {
+            // Boxes have no boundary across the way, so there the cross is needed.
+            let is_explained = why == Loss::Cut && scene.plan.boxes.is_none();
+            if is_explained && is_passed(scene, &hops, way.at(end), CROSS_CLEARANCE) {
                 continue;
             }
             let title = lost_message(title, messages::loss(why));

@@ -234,3 +234,10 @@ pub(in crate::stage) fn edges(plan: &Plan, size: (f64, f64)) -> impl Iterator<It
         (1..10).flat_map(move |step| [0.0, 1.0].map(|x| at(x, 1.0 - f64::from(step) / 10.0)));
     corners.chain(middles).chain(sides)
 }
+
+/// Takes some width from the right end of a line.
+pub(in crate::stage) fn take_end(line: &mut Area, width: f64) -> Area {
+    let area = Area::from_corner(line.right() - width, line.top(), (width, line.height));
+    *line = Area::from_corner(line.left(), line.top(), (line.width - width - 4.0, line.height));
+    area
+}

@@ -1,0 +1,38 @@
+// The boxes of data centres can be pressed, also with the keyboard, and offer what their surface allows.
+import assert from "node:assert/strict";
+import { expect } from "../helpers/expect.mjs";
+import { journey } from "../helpers/journey.mjs";
+import { button, card, cleanInBothThemes, rested, text, trafficMode } from "../helpers/page.mjs";
+import { THREE_DATA_CENTRES } from "../helpers/data-centres.mjs";
+import { FREE, perform } from "../helpers/views.mjs";
+
+const box = (page, name) => page.getByRole("button", { name: new RegExp(`^Data centre ${name} `) });
+const open = (page) => page.evaluate((script) => dynamo.open(script), THREE_DATA_CENTRES);
+
+journey("the keyboard cuts off a data centre and heals it, and its inspector has its clients' results", FREE, async ({ page }) => {
+  await open(page);
+  await box(page, "east").press("Enter");
+  await button(page, "Cut off east").press("Enter");
+  await expect(box(page, "east")).toHaveAccessibleName("Data centre east is cut off, and has 3 nodes up");
+  await expect(button(page, "Heal east")).toBeFocused();
+  assert.match(await text(page), /cut zone east from zone west zone south\n/);
+  await cleanInBothThemes(page);
+  await page.keyboard.press("Enter");
+  await rested(page);
+  await expect(page.locator(".stage .site.cut-off")).toHaveCount(0);
+  await perform(page, "Put");
+  await expect(card(page)).toContainText(/Put basket by c1.*Succeeded in/s);
+});
+
+journey("a box of Traffic crashes its nodes, and shows the figures of its own clients", FREE, async ({ page }) => {
+  await open(page);
+  await trafficMode(page);
+  await box(page, "west").click();
+  await expect(card(page)).toContainText("The requests of c2 go to west.");
+  await expect(card(page).getByRole("row", { name: /^Latency/ })).toContainText("ms");
+  await button(page, "Crash all nodes of west").click();
+  await expect(page.locator(".strip-tile.down")).toHaveCount(3);
+  await expect(card(page)).toContainText("The requests of c2 go to east or south.");
+  await button(page, "Restart all nodes of west").click();
+  await expect(page.locator(".strip-tile.down")).toHaveCount(0);
+});
