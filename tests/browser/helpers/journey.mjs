@@ -16,8 +16,9 @@ import { launch, opened, openTab, serve } from "./support.mjs";
 import { finishActionsAtOnce } from "./waiting.mjs";
 import { FONTS } from "./windows.mjs";
 
-// A page lives for seconds here, so only its hottest WebAssembly functions are worth optimizing.
-const FLAGS = ["--js-flags=--wasm-tiering-budget=300000000"];
+// A page lives for seconds here, so only its hottest WebAssembly functions are worth optimizing, and
+// only those that it calls are worth validating. Building the page has validated all.
+const FLAGS = ["--js-flags=--wasm-tiering-budget=300000000 --wasm-lazy-validation"];
 
 // Tests start the server and the browsers. Node skips `after` in a process without tests, so anything
 // that `before` started would keep it alive.
