@@ -9,7 +9,8 @@
 //! | `request`, `tour` | the request form with its result; the tour's card |
 //! | `risks` | "What can go wrong?" |
 //! | `cluster`, `explanation` | the controls of each mode, the quorum and what to break; "Why?" |
-//! | `checks`, `comparison`, `editor`, `faults`, `inspector`, `laboratory`, `log`, `merge`, `settings`, `share`, `status`, `totals` | one feature each |
+//! | `totals` | the figures of traffic |
+//! | `checks`, `comparison`, `editor`, `faults`, `inspector`, `laboratory`, `log`, `merge`, `settings`, `share`, `status` | one feature each |
 //! | `stage`, `timeline`, `views` | ring, time bar, live views |
 //! | `adapters`, `parts` | URL, files, reload, animation clock, `window.dynamo`; chips and buttons that features share |
 //! | `state` | hooks that connect components to `dynamo-session` |

@@ -1,9 +1,9 @@
 //! The table of `src/state/surface.rs`, row by row.
 
 use dynamo_session::address;
-use dynamo_session::commands::data_centre::CentreFault::{Crash, Partition, Slow};
 use dynamo_session::course::study::Reader;
 use dynamo_session::session::{Action, Select, Session};
+use dynamo_session::shown::data_centre::CentreFault::{Crash, Partition, Slow};
 use dynamo_session::tool::Tool;
 use dynamo_web::platform::controls::Control;
 use dynamo_web::platform::location::Form;

@@ -25,7 +25,9 @@ pub fn zone(view: &View, node: NodeId) -> Option<&Zone> {
     };
     let pending = || view.newest().pending.as_ref()?.next.member(node);
     let member = view.ring.member(node).or_else(pending).or_else(joined);
-    member.or_else(|| view.founding.ring.member(node)).map(|member| &member.zone)
+    let member = member.or_else(|| view.founding.ring.member(node));
+    // A node that replaced another has never joined.
+    member.map(|member| &member.zone).or_else(|| view.newest().last_zone_of(node))
 }
 
 /// Whether a node is in a client's zone. A client without a zone is near every node.

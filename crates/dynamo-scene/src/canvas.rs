@@ -2,7 +2,7 @@
 
 use crate::layout::area::Area;
 use crate::shape::{Anchor, Item, Point, Shape, place};
-use crate::stage::{fitted, text_width};
+use crate::text::{fitted, text_width};
 
 /// The font size of labels, and the size for which their widths are estimated.
 pub(crate) const TEXT: f64 = 12.0;

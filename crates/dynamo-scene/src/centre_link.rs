@@ -31,7 +31,9 @@ impl LinkWords {
                 let total = length(Duration::micros(typical(latency.body) + delay.as_micros()));
                 (format!("~{total}"), format!("{between} about {total}, one way."))
             }
-            None if delay == Duration::ZERO => (String::new(), format!("{between} no longer.")),
+            None if delay == Duration::ZERO => {
+                (String::new(), format!("There is no extra delay between {from} and {to}."))
+            }
             None => (length(delay), format!("{between} {} more, one way.", length(delay))),
         };
         LinkWords { is_cut: false, label, title }

@@ -3,8 +3,8 @@
 
 use crate::layout::Size;
 use crate::shape::{Anchor, Item, Point, Shape, number, place};
-use crate::stage::text_width;
 use crate::svg::{element, escaped};
+use crate::text::text_width;
 
 /// The height of the caption's two lines, and their font size.
 pub const CAPTION: f64 = 52.0;

@@ -12,7 +12,7 @@
 
 pub(crate) mod area;
 mod arrange;
-pub(crate) mod boxes;
+mod boxes;
 mod clients;
 pub(crate) mod detail;
 mod lens;
@@ -21,6 +21,7 @@ pub(crate) mod plan;
 pub(crate) mod regions;
 mod route;
 mod seats;
+pub(crate) mod sites;
 pub(crate) mod way;
 
 use dynamo_analysis::overview::Mode;

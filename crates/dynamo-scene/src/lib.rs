@@ -56,6 +56,7 @@ pub mod stage;
 #[doc(hidden)]
 pub mod strip;
 pub mod svg;
+mod text;
 
 pub use stage::stage;
 

@@ -19,8 +19,8 @@ use crate::canvas::{Canvas, TEXT, cut, label_width};
 use crate::layout::area::Area;
 use crate::palette::hue;
 use crate::shape::{Anchor, Point, Shape, number, place};
-use crate::stage::{fitted, text_width};
 use crate::svg::Picture;
+use crate::text::{fitted, text_width};
 use spacing::{CardDetail, Demand, Spacing};
 
 const MARGIN: f64 = 10.0;

@@ -3,8 +3,8 @@
 use std::fmt::Write;
 
 use crate::shape::{Anchor, Item, Point, Shape, number};
-use crate::stage::{fitted, text_width};
 use crate::svg::{Picture, element, escaped};
+use crate::text::{fitted, text_width};
 
 /// The width of a slide.
 pub const WIDTH: f64 = 1280.0;

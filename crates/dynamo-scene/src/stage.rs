@@ -6,7 +6,7 @@
 //!
 //! | What | Where |
 //! |---|---|
-//! | what to show; text, chips and free room | `parts` |
+//! | what to show; chips and free room | `parts` |
 //! | ranges, keys, the walk from the focused key, and sides | `ring` |
 //! | data centres, which take the place of the ring | `boxes.rs` |
 //! | messages, the lines that they leave, and transfers | `messages` |
@@ -58,13 +58,12 @@ use parts::chip::Texts;
 use parts::room::{Room, Taken};
 use parts::scene::Scene;
 
+pub use crate::text::{fitted, text_width};
 pub use gestures::knife::{Knife, knife};
 pub use gestures::lasso::{Lasso, NoCut, Stops, cut_off, lasso, marks};
 pub use messages::crowd::{in_crowd, is_crowd};
 pub use messages::held::{GET_THROUGH, RELEASE};
 pub use parts::symbols::{SYMBOL, symbol};
-pub(crate) use parts::text::SMALLEST;
-pub use parts::text::{fitted, text_width};
 pub use power::{POWER, REACH_SUFFIX};
 pub use scale::{MORE_NODES, ONE_TOKEN, SCALE};
 pub use stops::CONFLICT;

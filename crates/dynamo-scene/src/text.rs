@@ -4,7 +4,7 @@
 use crate::shape::{Anchor, Point, Shape};
 
 /// Widths are for bold text; this factor gives those of regular text.
-pub(in crate::stage) const REGULAR: f64 = 0.9;
+pub(crate) const REGULAR: f64 = 0.9;
 /// The smallest font size. Where text does not fit, less of it is shown.
 pub(crate) const SMALLEST: f64 = 12.0;
 
@@ -49,7 +49,7 @@ pub fn fitted(text: &str, size: f64, width: f64) -> String {
 
 /// A text as a first line that fits a width, and the rest. It is broken between words, or else
 /// after a sign that joins two. None if it would have to break inside a word.
-pub(in crate::stage) fn wrapped(text: &str, size: f64, width: f64) -> Option<(&str, &str)> {
+pub(crate) fn wrapped(text: &str, size: f64, width: f64) -> Option<(&str, &str)> {
     let mut left = width / size;
     let mut word = None;
     let mut joint = None;
@@ -75,7 +75,7 @@ fn is_in_word(c: char) -> bool {
 }
 
 /// A name within a width. Where `n12` or `c12` is too long it becomes `12`.
-pub(in crate::stage) fn fitted_name(name: &str, size: f64, width: f64) -> String {
+pub(crate) fn fitted_name(name: &str, size: f64, width: f64) -> String {
     let number = name.strip_prefix(['n', 'c']).filter(|rest| rest.parse::<u16>().is_ok());
     match (number, fitted(name, size, width)) {
         (Some(number), text) if text != name || width < 2.0 * size => number.into(),
@@ -85,15 +85,15 @@ pub(in crate::stage) fn fitted_name(name: &str, size: f64, width: f64) -> String
     }
 }
 
-pub(in crate::stage) fn starting(at: Point, text: String, size: f64) -> Shape {
+pub(crate) fn starting(at: Point, text: String, size: f64) -> Shape {
     Shape::Text { at, text, size, anchor: Anchor::Start }
 }
 
-pub(in crate::stage) fn ending(at: Point, text: String, size: f64) -> Shape {
+pub(crate) fn ending(at: Point, text: String, size: f64) -> Shape {
     Shape::Text { at, text, size, anchor: Anchor::End }
 }
 
-pub(in crate::stage) fn centred(at: Point, text: String, size: f64) -> Shape {
+pub(crate) fn centred(at: Point, text: String, size: f64) -> Shape {
     Shape::Text { at, text, size, anchor: Anchor::Middle }
 }
 

@@ -2,7 +2,6 @@
 
 pub(crate) mod batch;
 pub mod conflict;
-pub mod data_centre;
 pub mod forms;
 pub mod merkle;
 pub mod message_faults;

@@ -1,6 +1,7 @@
 //! What the panels show: the run at the current moment.
 
 pub mod cover;
+pub mod data_centre;
 pub mod exercise;
 mod explained;
 pub mod export;

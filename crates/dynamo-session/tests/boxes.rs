@@ -5,15 +5,15 @@ use dynamo_core::Zone;
 use dynamo_scene::layout::Size;
 use dynamo_scene::shape::{Item, Point};
 use dynamo_scene::stage::knife;
-use dynamo_session::commands::data_centre::actions;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::session::{Action, Select, Session};
+use dynamo_session::shown::data_centre::actions;
 use dynamo_session::shown::ring_data::RingData;
 use dynamo_sim::data_centres::DataCentres;
 
 use crate::integration::driver::checks::picture::{SIZES, check_at};
 use crate::integration::driver::shapes::{Picture, has};
-use crate::integration::driver::{after, command, key, script, view, with_setup};
+use crate::integration::driver::{after, command, key, script, view, waited, with_setup};
 
 const THREE: &str = "nodes=9 n=3 positions=even zones=\"east: n1 n4 n7, west: n2 n5 n8, south: n3 n6 n9\" \
     client-zones=\"east: c1, west: c2, south: c3\" zone-delays=\"east west: 30ms, east south: 40ms, west south: 65ms\" \
@@ -168,4 +168,29 @@ fn all_keys_keeps_the_ring_and_names_each_zone_in_its_card() {
     let picture = Picture { items, size: Size::default() };
     let zones = [1, 2, 3].map(|node| text(&picture, &format!("node.n{node}.zone")));
     assert_eq!(zones, ["east", "west", "south"]);
+}
+
+#[test]
+fn the_buttons_of_a_box_follow_its_membership() {
+    let settled = |session: &Session, line: &str| waited(&after(session, command(line)), 3_000);
+    let removed = settled(&settled(&with_setup(THREE), "crash n1"), "remove n1");
+    assert!(view(&removed).ring.member(dynamo_core::NodeId(1)).is_none());
+    assert_eq!(labels(&removed, "east"), ["Cut off", "Crash all", "Slow"]);
+
+    let both = press(&press(&removed, "east", "Cut off"), "west", "Cut off");
+    let healed = view(&press(&both, "west", "Heal"));
+    assert!(DataCentres::of(&healed).is_cut_off(&zone("east"), &healed.links.cuts));
+
+    let joined = settled(&press(&with_setup(THREE), "west", "Cut off"), "join n10 zone=east");
+    assert!(labels(&joined, "west").contains(&"Heal"));
+}
+
+#[test]
+fn a_wide_lower_box_leaves_room_for_its_delays() {
+    let setup = r#"nodes=24 n=3 zones="a: n1 n2, b: n3 n4, c: n5-n24" zone-delay=5ms"#;
+    let picture = Picture::of(&with_setup(setup), Size::new(1_400.0, 700.0));
+    for link in ["a.c", "b.c"] {
+        let delay = picture.bounds(&format!("site-link.{link}.plate"));
+        assert!(!picture.bounds("site.c").overlaps(delay));
+    }
 }

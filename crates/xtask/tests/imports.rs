@@ -17,6 +17,7 @@ const LAYERS: &[&[&str]] = &[
     &["state"],
     &["adapters", "parts"],
     &["stage", "timeline", "views"],
+    &["totals"],
     &[
         "checks",
         "comparison",
@@ -29,7 +30,6 @@ const LAYERS: &[&[&str]] = &[
         "settings",
         "share",
         "status",
-        "totals",
     ],
     &["cluster", "explanation"],
     &["risks"],

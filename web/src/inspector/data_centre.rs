@@ -5,9 +5,9 @@ use dynamo_explain::phrases::descriptions::data_centre_state;
 use dynamo_explain::phrases::machines::worst_fault;
 use dynamo_explain::phrases::{Tone, descriptions};
 use dynamo_scene::centre_link::LinkWords;
-use dynamo_session::commands::data_centre::{CentreAction, actions};
 use dynamo_session::session::Action;
 use dynamo_session::shown::Shown;
+use dynamo_session::shown::data_centre::{CentreAction, actions};
 use dynamo_sim::data_centres::{DataCentre, DataCentres};
 use itertools::Itertools;
 use yew::prelude::*;
@@ -44,10 +44,10 @@ fn buttons(shown: &Shown, dispatch: &Dispatch, zone: &Zone) -> Html {
     let surface = Surface::of(&session);
     offered.retain(|action| surface.offers_fault(action.fault, &session));
     let mut buttons = Vec::new();
-    for own in offered.chunk_by(|one, other| one.fault == other.fault) {
-        for (index, CentreAction { fault, label, name, input }) in own.iter().enumerate() {
+    for same_fault in offered.chunk_by(|one, other| one.fault == other.fault) {
+        for (index, CentreAction { fault, label, name, input }) in same_fault.iter().enumerate() {
             let onclick = dispatch.callback::<MouseEvent>(Action::in_turn(input.clone()));
-            // A fault and its remedy share a key, so the keyboard focus stays on the pressed button.
+            // A remedy that replaces its fault's button has the same key, and so keeps the focus.
             buttons.push(for_command(html! {
                 <button key={format!("{fault:?}{index}")} type="button" class="button is-small"
                     aria-label={name.clone()} {onclick}>{ *label }</button>
@@ -76,7 +76,7 @@ fn requests(shown: &Shown, dispatch: &Dispatch, clients: &[ClientId]) -> Vec<Htm
     let own = all.filter(|request| clients.contains(&request.started.request.client));
     let own = own.sorted_by_key(|request| request.event).collect_vec();
     if own.is_empty() {
-        return vec![tag::hint("No request has been sent yet.")];
+        return vec![tag::hint("Its clients have sent no request yet.")];
     }
     history(shown, dispatch, &own, MOST, |started| {
         format!("{} by {}", started.key.as_str(), started.request.client)

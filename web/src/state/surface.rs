@@ -16,8 +16,8 @@
 //! | embed with a list of `controls` | the listed ones, and a figure's | yes | no | no | no |
 //! | embed, `time` or `none` | a figure's | with `time` | no | no | no |
 
-use dynamo_session::commands::data_centre::CentreFault;
 use dynamo_session::session::Session;
+use dynamo_session::shown::data_centre::CentreFault;
 use dynamo_session::tool::Tool;
 use yew::prelude::*;
 

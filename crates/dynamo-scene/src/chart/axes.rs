@@ -2,7 +2,7 @@
 
 use super::{Scale, TYPE};
 use crate::shape::{Anchor, Item, Point, Shape, number, place};
-use crate::stage::text_width;
+use crate::text::text_width;
 
 impl Scale {
     /// From zero to a round number that is at least `most`, in at most five steps.

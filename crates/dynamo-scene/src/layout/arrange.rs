@@ -5,17 +5,8 @@ use dynamo_core::collections::Map;
 use dynamo_sim::View;
 use dynamo_sim::reach::Sides;
 
-use super::plan::Plan;
+use super::plan::{Plan, is_routed};
 use super::{Detail, Seats, Size, Spot, around, boxes, clients, lens, nodes, regions};
-
-/// With more messages in flight or more nodes than this, ways do not go around tiles.
-const MOST_ROUTED: usize = 40;
-const MOST_NODES: usize = 24;
-
-/// Whether the ways of One key go around so many tiles.
-pub(super) fn is_routed(view: &View, obstacles: usize) -> bool {
-    obstacles <= MOST_NODES && view.flights.len() <= MOST_ROUTED
-}
 
 impl Seats {
     /// Where the clients are in the picture of a view. Those that have seats in `size` are still

@@ -5,16 +5,26 @@ use std::cell::{OnceCell, RefCell};
 use dynamo_analysis::overview::Mode;
 use dynamo_core::collections::Map;
 use dynamo_core::{ClientId, Endpoint, NodeId};
+use dynamo_sim::View;
 use dynamo_sim::reach::Sides;
 
 use super::area::{Area, contains};
-use super::boxes::Boxes;
 use super::detail::Detail;
 use super::lens::Emphasis;
 use super::nodes::Form;
+use super::sites::Boxes;
 use super::way::mix;
 use super::{Size, Spot, Way, arc, around, bearing};
 use crate::shape::Point;
+
+/// With more messages in flight or more nodes than this, ways do not go around tiles.
+const MOST_ROUTED: usize = 40;
+const MOST_NODES: usize = 24;
+
+/// Whether the ways of One key go around so many tiles.
+pub(super) fn is_routed(view: &View, obstacles: usize) -> bool {
+    obstacles <= MOST_NODES && view.flights.len() <= MOST_ROUTED
+}
 
 pub(crate) struct Plan {
     pub size: Size,

@@ -5,8 +5,8 @@ use dynamo_analysis::overview::Mode;
 use dynamo_core::Endpoint;
 
 use super::area::Area;
-use super::boxes::Boxes;
 use super::plan::Plan;
+use super::sites::Boxes;
 use super::way::{self, Way, mix};
 use crate::shape::Point;
 

@@ -14,15 +14,15 @@ use super::overview::{all_keys, gossip, outage};
 use super::parts::quorum::Quorum;
 use super::parts::room::{Room, Taken, edges, take_end};
 use super::parts::scene::Scene;
-use super::parts::text::{SMALLEST, text_width};
 use super::ring::{keys, partition, walk};
 use super::tiles::tile::Tile;
 use super::{boxes, headline, labels, messages, overlap, ring, scale, selection, tiles};
 use crate::layout::area::Area;
-use crate::layout::boxes::Boxes;
 use crate::layout::plan::Drawn;
+use crate::layout::sites::Boxes;
 use crate::layout::way::mix;
 use crate::shape::Item;
+use crate::text::{SMALLEST, text_width};
 
 #[derive(Default)]
 pub(super) struct Board {

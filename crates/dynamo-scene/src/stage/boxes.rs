@@ -7,15 +7,15 @@ use dynamo_sim::data_centres::DataCentres;
 
 use super::parts::room::{FINGER, Room, beside};
 use super::parts::scene::Scene;
-use super::parts::text::{SMALLEST, centred, fitted_name, starting, text_width};
 use super::ring::partition::{FILLS, line};
 use super::tiles::tile::Tile;
 use crate::centre_link::LinkWords;
 use crate::layout::Way;
 use crate::layout::area::Area;
-use crate::layout::boxes::{Boxes, Link, MENU_WIDTH, NAME_FONT, Site};
 use crate::layout::detail::Detail;
+use crate::layout::sites::{Boxes, Link, MENU_WIDTH, NAME_FONT, Site};
 use crate::shape::{Item, Point, Shape, place};
+use crate::text::{SMALLEST, centred, fitted_name, starting, text_width};
 
 /// How far outside a box the messages end that a partition stops.
 const BARRIER: f64 = 5.0;
@@ -53,11 +53,8 @@ fn paint_name(scene: &Scene<'_>, site: &Site, id: &str, state: &str, items: &mut
         format!("site-name{state}"),
         starting(at, name, font),
     ));
-    if scene.has_power
-        && scene.has_links
-        && !scene.has_only_power
-        && width + MENU_WIDTH <= room + 0.5
-    {
+    let offers_commands = scene.has_power && scene.has_links && !scene.has_only_power;
+    if offers_commands && width + MENU_WIDTH <= room + 0.5 {
         let dot = |index: u8| {
             format!("M{}h0", place(at.shifted(width + 5.0 + 5.0 * f64::from(index), 1.0)))
         };
@@ -108,7 +105,7 @@ pub(super) fn are_separated(scene: &Scene<'_>, from: Endpoint, to: Endpoint) -> 
     one.zip(other).is_some_and(|(one, other)| one.is_separated_from(other, &scene.view.links.cuts))
 }
 
-/// The part of its way at which a message between separated boxes ends: at the edge of the one that is
+/// The fraction of its way at which a message between separated boxes ends: at the edge of the one that is
 /// cut off, or else of its receiver's.
 pub(super) fn barrier(scene: &Scene<'_>, [from, to]: [Endpoint; 2], way: &Way) -> Option<f64> {
     const STEPS: u8 = 100;
@@ -122,7 +119,7 @@ pub(super) fn barrier(scene: &Scene<'_>, [from, to]: [Endpoint; 2], way: &Way) -
     }
 }
 
-/// The only box that is cut off.
+/// The only box that is cut off. Of two boxes, both are or neither is.
 pub(super) fn isolated<'a>(scene: &Scene<'a>) -> Option<&'a Site> {
     let sites = &scene.plan.boxes.as_ref()?.sites;
     let mut cut_off = sites.iter().filter(|site| is_cut_off(scene, site));

@@ -8,10 +8,10 @@ use dynamo_sim::trace::Access;
 
 use super::parts::chip::{Chip, row_items, row_width, shortened_row};
 use super::parts::scene::Scene;
-use super::parts::text::{REGULAR, SMALLEST, centred, fitted, starting, text_width};
 use super::ring::keys;
 use crate::layout::area::Area;
 use crate::shape::{Item, Point};
+use crate::text::{REGULAR, SMALLEST, centred, fitted, starting, text_width};
 
 const GAP: f64 = 4.0;
 /// The space at each end of the label, and before it.

@@ -9,7 +9,6 @@ use dynamo_sim::english;
 use super::overview::spokes::MOST_NAMED;
 use super::parts::room::{Room, beside, edges, inward, take_end, touching};
 use super::parts::scene::Scene;
-use super::parts::text::{REGULAR, SMALLEST, centred, text_width};
 use super::ring::walk;
 use super::scale::{paint_tag, tag_size};
 use super::tiles::content::State;
@@ -20,6 +19,7 @@ use crate::layout::detail::Detail;
 use crate::layout::nodes::Form;
 use crate::layout::plan::Plan;
 use crate::shape::{Item, Point};
+use crate::text::{REGULAR, SMALLEST, centred, text_width};
 
 /// The look of a label.
 #[derive(Clone, Copy)]
@@ -278,7 +278,11 @@ fn notes(scene: &Scene<'_>) -> Vec<(&'static str, Font, String)> {
     }
     let hidden = scene.plan.clients.values().filter(|it| it.is_hidden).count();
     if hidden > 0 {
-        notes.push(("clients.note", Font::Plain, format!("+{hidden} clients")));
+        notes.push((
+            "clients.note",
+            Font::Plain,
+            format!("+{}", english::counted(hidden, "client")),
+        ));
     }
     notes
 }

@@ -23,12 +23,12 @@ use self::paths::lost_at;
 use super::parts::chip::{self, Chip};
 use super::parts::room::{Room, beside};
 use super::parts::scene::Scene;
-use super::parts::text::{SMALLEST, centred, text_width};
 use super::ring::partition::barrier;
 use crate::layout::Way;
 use crate::layout::area::Area;
 use crate::mark::{cross, drawn_hint, outline, sign};
 use crate::shape::{Item, Point, Shape};
+use crate::text::{SMALLEST, centred, text_width};
 
 /// With more messages of clients in flight than this, they have no names and no values.
 const MOST_NAMED: usize = 8;

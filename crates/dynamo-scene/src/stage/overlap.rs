@@ -6,10 +6,10 @@ use dynamo_core::NodeId;
 
 use super::parts::room::{Room, beside, inward};
 use super::parts::scene::Scene;
-use super::parts::text::{SMALLEST, centred, text_width};
 use super::tiles::tile::Tile;
 use crate::layout::area::Area;
 use crate::shape::{Item, Point, Shape, number, place};
+use crate::text::{SMALLEST, centred, text_width};
 
 /// A quorum's ID, the class of its colour, its label, its nodes, and how far it reaches around them.
 type Outline<'a> = (&'static str, &'static str, String, &'a [NodeId], f64);

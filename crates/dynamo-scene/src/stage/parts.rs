@@ -6,4 +6,3 @@ pub(super) mod quorum;
 pub(super) mod room;
 pub(super) mod scene;
 pub(super) mod symbols;
-pub(super) mod text;

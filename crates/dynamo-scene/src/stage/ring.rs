@@ -16,12 +16,12 @@ use dynamo_core::{NodeId, Ring, Strategy};
 use dynamo_sim::View;
 
 use super::parts::scene::Scene;
-use super::parts::text::{SMALLEST, centred, fitted_name};
 use crate::layout::nodes::Form;
 use crate::layout::plan::Plan;
 use crate::layout::{angle_of, clockwise};
 use crate::palette::node_class;
 use crate::shape::{Item, Shape, place};
+use crate::text::{SMALLEST, centred, fitted_name};
 
 /// The most ranges or tokens that are separate items.
 pub(super) const MOST_ITEMS: usize = 256;

@@ -7,7 +7,6 @@ use dynamo_explain::phrases::machines::SignKind;
 
 use super::parts::room::{Room, edges, inward, touching};
 use super::parts::scene::Scene;
-use super::parts::text::{REGULAR, SMALLEST, centred, starting, text_width};
 use super::tiles::content::{State, Style};
 use super::tiles::tile::Tile;
 use crate::layout::area::Area;
@@ -15,6 +14,7 @@ use crate::layout::detail::Detail;
 use crate::layout::nodes::Form;
 use crate::layout::plan::Plan;
 use crate::shape::{Item, Point, Shape};
+use crate::text::{REGULAR, SMALLEST, centred, starting, text_width};
 
 /// The ID of the link between the magnified ring and the true one.
 pub const SCALE: &str = "stop.scale";

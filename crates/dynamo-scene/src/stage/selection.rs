@@ -12,10 +12,10 @@ use dynamo_sim::Time;
 
 use super::parts::room::{Room, beside, inward};
 use super::parts::scene::Scene;
-use super::parts::text::{SMALLEST, starting, text_width};
 use super::tiles::tile::Tile;
 use crate::layout::arc;
 use crate::shape::{Item, Point, Shape};
+use crate::text::{SMALLEST, starting, text_width};
 
 /// The radius of a timer, and the steps in which it runs down.
 const DIAL: f64 = 6.0;

@@ -10,13 +10,13 @@ use super::board::Board;
 use super::overview::spokes::Spokes;
 use super::parts::room::FINGER;
 use super::parts::scene::Scene;
-use super::parts::text::{SMALLEST, centred};
 use super::ring::partition;
 use super::tiles::context;
 use super::tiles::tile::Tile;
 use super::{boxes, power, ring};
 use crate::layout::area::Area;
 use crate::shape::{Item, Touch};
+use crate::text::{SMALLEST, centred};
 
 /// The ID of the target on the label of a conflict.
 pub const CONFLICT: &str = "stop.conflict";

@@ -6,11 +6,11 @@ use dynamo_sim::hold;
 
 use super::parts::room::{Room, beside};
 use super::parts::scene::Scene;
-use super::parts::text::{SMALLEST, starting, text_width};
 use super::ring::partition::barrier;
 use super::selection::dial;
 use crate::layout::area::Area;
 use crate::shape::{Item, Point};
+use crate::text::{SMALLEST, starting, text_width};
 
 /// The height of a label, and its width without text.
 const HEIGHT: f64 = 24.0;

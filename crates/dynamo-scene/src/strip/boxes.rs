@@ -10,7 +10,7 @@ use super::plan::{PADDING, PlacedBox, Plan};
 use super::{FONT, Frame, label};
 use crate::centre_link::LinkWords;
 use crate::shape::{Anchor, Item, Point, Shape, number, place};
-use crate::stage::fitted;
+use crate::text::fitted;
 
 /// How far the link between the first and the last box runs below them.
 const DROP: f64 = 9.0;

@@ -6,7 +6,7 @@ use dynamo_sim::View;
 use dynamo_sim::data_centres::DataCentres;
 
 use super::{FONT, Frame};
-use crate::stage::text_width;
+use crate::text::text_width;
 
 /// Between a box's edge and its tiles, and between tiles.
 pub(super) const PADDING: f64 = 6.0;

@@ -17,7 +17,7 @@ use crate::trace::shared::SharedRun;
 use crate::words::capitalized_unless_name;
 
 /// How many times slower "Slow a replica" makes a node.
-pub(super) const SLOWDOWN: u16 = 10;
+pub(crate) const SLOWDOWN: u16 = 10;
 
 /// Whether a command for a node or for the membership would be accepted and have an effect.
 pub(crate) fn is_offered(run: &SharedRun, view: &View, command: &Command) -> bool {

@@ -1,5 +1,6 @@
 //! The commands in a data centre's inspector: three faults, and what undoes each.
 
+use dynamo_analysis::preference::is_down;
 use dynamo_core::{Endpoint, NodeId, Zone};
 use dynamo_lessons::Act;
 use dynamo_sim::data_centres::{DataCentre, DataCentres};
@@ -8,7 +9,7 @@ use dynamo_sim::script::{Cut, SideMember, ZoneCut};
 use dynamo_sim::trace::EventId;
 use dynamo_sim::{Command, TraceEvent, View};
 
-use super::offers::{SLOWDOWN, is_offered};
+use crate::commands::offers::{SLOWDOWN, is_offered};
 use crate::course::study::Study;
 use crate::session::UserInput;
 use crate::trace::shared::SharedRun;
@@ -67,24 +68,27 @@ pub fn actions(run: &SharedRun, view: &View, zone: &Zone) -> Vec<CentreAction> {
         let command = |node: &NodeId| Command::Machine(*node, MachineFault::Slow(factor));
         centre.nodes.iter().map(command).collect()
     };
-    let all: [(_, _, _, Vec<Command>); 6] = [
-        (Partition, "Cut off", "", Vec::from_iter(cut_off(view, &centres, centre))),
-        (Partition, "Heal", "", Vec::from_iter(heal(run, view, &centres, centre))),
-        (Crash, "Crash all", "nodes of ", vec![Command::CrashZone(zone.clone())]),
-        (Crash, "Restart all", "nodes of ", vec![Command::RestartZone(zone.clone())]),
-        (Slow, "Slow", "all nodes of ", speed(SLOWDOWN)),
-        (Slow, "Normal speed", "for ", speed(1)),
-    ];
+    // The commands for a zone would also find the nodes that have left it.
+    let has_member = |is_up: bool| centre.nodes.iter().any(|node| is_down(view, *node) != is_up);
+    let crash = has_member(true).then(|| Command::CrashZone(zone.clone()));
+    let restart = has_member(false).then(|| Command::RestartZone(zone.clone()));
+
     let mut actions = Vec::new();
-    for (fault, label, link, mut commands) in all {
+    let mut offer = |fault, label, object: &str, mut commands: Vec<Command>| {
         commands.retain(|command| is_offered(run, view, command));
         let input = match commands.len() {
-            0 => continue,
+            0 => return,
             1 => UserInput::Command(commands.remove(0)),
             _ => UserInput::Stages(vec![commands]),
         };
-        actions.push(CentreAction { fault, label, name: format!("{label} {link}{zone}"), input });
-    }
+        actions.push(CentreAction { fault, label, name: format!("{label} {object}"), input });
+    };
+    offer(Partition, "Cut off", zone.as_str(), Vec::from_iter(cut_off(view, &centres, centre)));
+    offer(Partition, "Heal", zone.as_str(), Vec::from_iter(heal(run, view, &centres, centre)));
+    offer(Crash, "Crash all", &format!("nodes of {zone}"), Vec::from_iter(crash));
+    offer(Crash, "Restart all", &format!("nodes of {zone}"), Vec::from_iter(restart));
+    offer(Slow, "Slow", &format!("all nodes of {zone}"), speed(SLOWDOWN));
+    offer(Slow, "Normal speed", &format!("for {zone}"), speed(1));
     actions
 }
 
@@ -109,12 +113,18 @@ fn heal(
     centre: &DataCentre,
 ) -> Option<Command> {
     let cuts = &view.links.cuts;
-    let separated = || centres.all().iter().filter(|other| centre.is_separated_from(other, cuts));
+    let has_cut_to = |other: &&DataCentre| {
+        let is_between = |near, far| centre.has(near) && other.has(far);
+        *other != centre
+            && cuts.iter().any(|(from, to)| is_between(from, to) || is_between(to, from))
+    };
+    let separated = || centres.all().iter().filter(has_cut_to);
     let mut partners: Vec<&DataCentre> =
         separated().filter(|other| !centres.is_cut_off(&other.zone, cuts)).collect();
-    // Once two of three are cut off, so is the third. Only the commands tell which one that is.
+    // Once two of three are cut off, so is the third. That is the one which no command has cut off,
+    // or else the earliest.
     if partners.is_empty() && centres.is_cut_off(&centre.zone, cuts) {
-        partners.extend(separated().min_by_key(|other| last_isolation(run, view, other)));
+        partners.extend(separated().min_by_key(|other| last_isolation(run, view, centres, other)));
     }
     if partners.is_empty() {
         return None;
@@ -123,20 +133,30 @@ fn heal(
     // A partition may also have given a side to clients that have no data centre.
     let is_homeless =
         |end: Endpoint| matches!(end, Endpoint::Client(_)) && centres.of_endpoint(end).is_none();
-    let is_own = |(from, to): (Endpoint, Endpoint)| {
+    let is_undone = |(from, to): (Endpoint, Endpoint)| {
         [(from, to), (to, from)]
             .into_iter()
             .any(|(near, far)| is_homeless(near) || centre.has(near) && is_restored(far))
     };
-    let is_only_fault = view.links.clogs.is_empty() && cuts.iter().all(is_own);
-    Some(if is_only_fault { Command::Heal } else { Command::HealLinks(links(centre, &partners)) })
+    let heals_everything = view.links.clogs.is_empty() && cuts.iter().all(is_undone);
+    Some(if heals_everything {
+        Command::Heal
+    } else {
+        Command::HealLinks(links(centre, &partners))
+    })
 }
 
-/// The latest partition so far of which one side had exactly the nodes of a data centre.
-fn last_isolation(run: &SharedRun, view: &View, centre: &DataCentre) -> Option<EventId> {
+/// The latest partition so far of which one side was this data centre, and no other.
+fn last_isolation(
+    run: &SharedRun,
+    view: &View,
+    centres: &DataCentres,
+    centre: &DataCentre,
+) -> Option<EventId> {
     let is_alone = |side: &Vec<Endpoint>| {
-        let nodes = || side.iter().filter(|end| matches!(end, Endpoint::Node(_)));
-        nodes().count() == centre.nodes.len() && nodes().all(|node| centre.has(*node))
+        let homes: Vec<&DataCentre> =
+            side.iter().filter_map(|end| centres.of_endpoint(*end)).collect();
+        !homes.is_empty() && homes.iter().all(|home| *home == centre)
     };
     let events = run.events_at(view.moment);
     let acts = run.index().acts.clone();

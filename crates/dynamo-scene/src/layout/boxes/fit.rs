@@ -1,7 +1,7 @@
 //! Chooses how the boxes are arranged, and how much their nodes and clients show.
 
 use super::frames::{LABEL, key_line};
-use super::members::{Members, Tiles};
+use super::members::{Members, TileBudget};
 use crate::layout::Size;
 use crate::layout::detail::Detail::{
     self, Compact, Dot, Large, Mini, Name, Narrow, Number, Small, Tiny,
@@ -30,7 +30,7 @@ const OUTSKIRT: f64 = 96.0;
 /// before tiles are large.
 const COMFORT: f64 = 16.0;
 const LARGE_COMFORT: f64 = 90.0;
-/// In boxes with so few nodes, none is a dot.
+/// If no box has more nodes than this, none is a dot.
 const ALWAYS_NAMED: usize = 3;
 
 /// The heights of a header: for large clients, for a value and its context, and for a value alone.
@@ -54,23 +54,23 @@ const VALUES: &[Level] = &[
 const VALUES_OF_NODES: &[Level] = &[(Compact, ONE_LINE), (Narrow, ONE_LINE)];
 const LETTERS: &[Level] = &[(Mini, USUAL), (Mini, LOW), (Mini, ONE_LINE)];
 const TINY_LETTERS: &[Level] = &[(Tiny, LOW), (Tiny, ONE_LINE)];
-const NAMES: &[Level] = &[(Name, LOW), (Name, ONE_LINE), (Number, ONE_LINE)];
+const NAME_LEVELS: &[Level] = &[(Name, LOW), (Name, ONE_LINE), (Number, ONE_LINE)];
 
-const NAMED: &[Detail] = &[Name, Number];
-const DOTS: &[Detail] = &[Dot];
+const UNTILED_NAMES: &[Detail] = &[Name, Number];
+const UNTILED_DOTS: &[Detail] = &[Dot];
 
 /// The levels with the looks of the small nodes, from the pair that shows the most.
 const CHOICES: [(&[Level], &[Detail]); 10] = [
-    (VALUES, NAMED),
-    (VALUES_OF_NODES, NAMED),
-    (VALUES, DOTS),
-    (VALUES_OF_NODES, DOTS),
-    (LETTERS, NAMED),
-    (LETTERS, DOTS),
-    (TINY_LETTERS, NAMED),
-    (TINY_LETTERS, DOTS),
-    (NAMES, NAMED),
-    (NAMES, DOTS),
+    (VALUES, UNTILED_NAMES),
+    (VALUES_OF_NODES, UNTILED_NAMES),
+    (VALUES, UNTILED_DOTS),
+    (VALUES_OF_NODES, UNTILED_DOTS),
+    (LETTERS, UNTILED_NAMES),
+    (LETTERS, UNTILED_DOTS),
+    (TINY_LETTERS, UNTILED_NAMES),
+    (TINY_LETTERS, UNTILED_DOTS),
+    (NAME_LEVELS, UNTILED_NAMES),
+    (NAME_LEVELS, UNTILED_DOTS),
 ];
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -85,10 +85,10 @@ pub(super) enum Arrangement {
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Fit {
     pub arrangement: Arrangement,
-    pub tiles: Tiles,
+    pub budget: TileBudget,
     pub detail: Detail,
     /// The look of the nodes that have no tile.
-    pub small: Detail,
+    pub untiled_look: Detail,
     /// The height of a header that has clients.
     header: f64,
 }
@@ -102,7 +102,8 @@ pub(super) fn choose(members: &[Members], size: Size) -> Option<Fit> {
     let room = size.lens.map(|lens| lens.room).filter(|room| *room != (size.width, size.height));
     let usual = room.and_then(|(width, height)| best(Size::new(width, height), &|_| true));
     let kept = usual.and_then(|usual| {
-        let is_alike = |fit: &Fit| fit.arrangement == usual.arrangement && fit.tiles == usual.tiles;
+        let is_alike =
+            |fit: &Fit| fit.arrangement == usual.arrangement && fit.budget == usual.budget;
         best(size, &|fit| is_alike(fit) && fit.detail.has_body())
     });
     kept.or_else(|| best(size, &|_| true))
@@ -111,23 +112,23 @@ pub(super) fn choose(members: &[Members], size: Size) -> Option<Fit> {
 /// All fits, from the best. Boxes that face each other have the straightest ways, which matters more
 /// than further fallbacks or large type.
 fn candidates() -> impl Iterator<Item = Fit> {
-    use Tiles::{FirstFallback, OneFallbackEach, TwoFallbacksEach};
+    use TileBudget::{FirstFallback, OneFallbackEach, TwoFallbacksEach};
     let with_tiles = CHOICES.into_iter().flat_map(|(levels, looks)| {
         variants(levels, looks, &[TwoFallbacksEach, OneFallbackEach, FirstFallback])
     });
-    with_tiles.chain(variants(NAMES, DOTS, &[Tiles::None]))
+    with_tiles.chain(variants(NAME_LEVELS, UNTILED_DOTS, &[TileBudget::NoTiles]))
 }
 
-fn variants(levels: &[Level], looks: &[Detail], seatings: &[Tiles]) -> Vec<Fit> {
+fn variants(levels: &[Level], looks: &[Detail], budgets: &[TileBudget]) -> Vec<Fit> {
     let mut fits = Vec::new();
     for arrangement in [Arrangement::Facing, Arrangement::Row] {
-        for &tiles in seatings {
+        for &budget in budgets {
             for &(detail, header) in levels {
-                fits.extend(looks.iter().map(|&small| Fit {
+                fits.extend(looks.iter().map(|&untiled_look| Fit {
                     arrangement,
-                    tiles,
+                    budget,
                     detail,
-                    small,
+                    untiled_look,
                     header,
                 }));
             }
@@ -143,7 +144,7 @@ impl Fit {
     }
 
     /// The least distance between two nodes. A client's arrow to another box passes through it.
-    pub(super) fn gate(&self) -> f64 {
+    pub(super) fn least_gate(&self) -> f64 {
         if self.detail.has_values() { self.detail.gate().min(14.0) } else { 5.0 }
     }
 
@@ -161,32 +162,32 @@ impl Fit {
     }
 
     /// The widths of what stands in the row of a box: its nodes, and then its dots as one block.
-    pub(super) fn widths(&self, own: &Members) -> Vec<f64> {
-        let small: Vec<_> = own.small(self.tiles).collect();
+    pub(super) fn widths(&self, group: &Members) -> Vec<f64> {
+        let small: Vec<_> = group.untiled(self.budget).collect();
         let mut widths = Vec::new();
-        for (node, _) in &own.nodes {
+        for (node, _) in &group.nodes {
             if !small.contains(node) {
                 widths.push(self.detail.size().0);
-            } else if self.small != Dot {
-                widths.push(self.small.size().0);
+            } else if self.untiled_look != Dot {
+                widths.push(self.untiled_look.size().0);
             }
         }
-        if self.small == Dot && !small.is_empty() {
+        if self.untiled_look == Dot && !small.is_empty() {
             widths.push(DOT * small.len().div_ceil(self.dots_per_column()) as f64);
         }
         widths
     }
 
     /// The width before the first node of a box. It keeps the ways of stacked boxes off their delay.
-    pub(super) fn indent(&self, own: &Members, members: &[Members]) -> f64 {
-        let first = self.widths(own).first().copied().unwrap_or_default();
+    pub(super) fn indent(&self, group: &Members, members: &[Members]) -> f64 {
+        let first = self.widths(group).first().copied().unwrap_or_default();
         if self.is_stacked(members) { (LABEL.0 - first / 2.0).max(0.0) } else { 0.0 }
     }
 
     /// The least width of a box.
-    pub(super) fn box_width(&self, own: &Members, members: &[Members]) -> f64 {
-        let row: f64 = self.widths(own).iter().map(|width| width + self.gate()).sum();
-        let row = self.indent(own, members) + row - self.gate();
+    pub(super) fn box_width(&self, group: &Members, members: &[Members]) -> f64 {
+        let row: f64 = self.widths(group).iter().map(|width| width + self.least_gate()).sum();
+        let row = self.indent(group, members) + row - self.least_gate();
         row.max(LEAST_NAME + Name.size().0) + 2.0 * PADDING
     }
 
@@ -225,24 +226,26 @@ impl Fit {
             _ if self.header > ONE_LINE => COMFORT,
             _ => 0.0,
         };
-        let has_needless_dots =
-            self.small == Dot && members.iter().all(|own| own.nodes.len() <= ALWAYS_NAMED);
+        let has_needless_dots = self.untiled_look == Dot
+            && members.iter().all(|group| group.nodes.len() <= ALWAYS_NAMED);
         if self.spare_height(members, size) < comfort || has_needless_dots {
             return false;
         }
-        // A bare number would pass for a rank.
-        let has_bare_numbers = self.small == Number
-            && members.iter().any(|own| !own.has_short_names && own.small(self.tiles).count() > 0);
+        // Beside tiles, a bare number would pass for a rank.
+        let has_bare_numbers = self.untiled_look == Number
+            && members
+                .iter()
+                .any(|group| !group.has_short_names && group.untiled(self.budget).count() > 0);
         let width = key_line(size).width - self.outskirt(members);
         let (upper, lower) = members.split_at(self.upper_count(members));
-        let row: f64 = upper.iter().map(|own| self.box_width(own, members) + LEAST_GAP).sum();
+        let row: f64 = upper.iter().map(|group| self.box_width(group, members) + LEAST_GAP).sum();
         let flanks = if upper.len() > 1 { 2.0 * FLANK } else { 0.0 };
         !has_bare_numbers
             && row - LEAST_GAP <= width
-            && lower.iter().all(|own| self.box_width(own, members) + flanks <= width)
+            && lower.iter().all(|group| self.box_width(group, members) + flanks <= width)
     }
 }
 
 fn has_own_clients(members: &[Members]) -> bool {
-    members.iter().any(|own| !own.clients.is_empty())
+    members.iter().any(|group| !group.clients.is_empty())
 }

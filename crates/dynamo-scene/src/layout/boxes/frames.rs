@@ -4,10 +4,10 @@ use dynamo_sim::data_centres::DataCentre;
 
 use super::fit::{Arrangement, FLANK, Fit, LEAST_CORRIDOR, LEAST_GAP, LEAST_LANE, PADDING};
 use super::members::Members;
-use super::{Boxes, Link, Site, edge};
 use crate::layout::area::Area;
 use crate::layout::detail::Detail;
 use crate::layout::nodes::inset;
+use crate::layout::sites::{Boxes, Link, Site, edge};
 use crate::layout::{MARGIN, Size};
 use crate::shape::Point;
 
@@ -65,28 +65,28 @@ pub(super) fn place(members: &[Members], fit: &Fit, size: Size) -> Boxes {
     let corridor = Area::from_corner(line.left(), top + heights.total(), (width, corridor_height));
 
     let (upper, lower) = members.split_at(fit.upper_count(members));
-    let mut needs: Vec<f64> = upper.iter().map(|own| fit.box_width(own, members)).collect();
-    let lower_need = lower.first().map_or(0.0, |own| fit.box_width(own, members));
+    let mut needs: Vec<f64> = upper.iter().map(|group| fit.box_width(group, members)).collect();
+    let lower_need = lower.first().map_or(0.0, |group| fit.box_width(group, members));
     // Stacked boxes are equally wide.
     if let [only] = &mut needs[..] {
         *only = only.max(lower_need);
     }
-    let (widths, gap) = share(&needs, width);
+    let (widths, gap) = divide_width(&needs, width, lower_need / 2.0 + FLANK);
     let taken = widths.iter().map(|width| width + gap).sum::<f64>() - gap;
     let mut left = corridor.at.x - taken / 2.0;
     let mut sites = Vec::new();
-    for (own, width) in upper.iter().zip(&widths) {
+    for (group, width) in upper.iter().zip(&widths) {
         let frame = Area::from_corner(left, top, (*width, heights.total()));
-        sites.push(site(own, frame, heights, 1.0));
+        sites.push(site(group, frame, heights, 1.0));
         left += width + gap;
     }
-    if let [own] = lower {
+    if let [group] = lower {
         let usual = widths.iter().sum::<f64>() / widths.len() as f64;
         let usual = if upper.len() > 1 { usual.min(width - 2.0 * FLANK) } else { usual };
         let width = usual.max(lower_need);
         let left = corridor.at.x - width / 2.0;
         let frame = Area::from_corner(left, corridor.bottom(), (width, heights.total()));
-        sites.push(site(own, frame, heights, -1.0));
+        sites.push(site(group, frame, heights, -1.0));
     }
     Boxes {
         links: links(&sites, line),
@@ -97,7 +97,8 @@ pub(super) fn place(members: &[Members], fit: &Fit, size: Size) -> Boxes {
 }
 
 /// The widths of boxes side by side, as equal as their needs allow, and the gap between them.
-fn share(needs: &[f64], width: f64) -> (Vec<f64>, f64) {
+/// Where there is room, each gets at least the `wanted` width.
+fn divide_width(needs: &[f64], width: f64, wanted: f64) -> (Vec<f64>, f64) {
     let gaps = (needs.len() - 1) as f64;
     let widest = needs.iter().copied().fold(0.0, f64::max);
     let has_wide_gaps = widest.max(ROOMY) * needs.len() as f64 + GAP * gaps <= width;
@@ -114,20 +115,20 @@ fn share(needs: &[f64], width: f64) -> (Vec<f64>, f64) {
         }
         rest -= need;
     }
-    let usual = equal.min(WIDEST.max(1.25 * widest));
+    let usual = equal.min(WIDEST.max(1.25 * widest).max(wanted));
     (needs.iter().map(|need| need.max(usual)).collect(), gap)
 }
 
-fn site(own: &Members, frame: Area, heights: Heights, facing: f64) -> Site {
+fn site(group: &Members, frame: Area, heights: Heights, facing: f64) -> Site {
     let band = |offset: f64, height: f64| {
         let y = edge(&frame, -facing) + facing * (offset + height / 2.0);
         Area::new(Point::new(frame.at.x, y), (frame.width - 2.0 * PADDING, height))
     };
     Site {
         centre: DataCentre {
-            zone: own.zone.clone(),
-            nodes: own.nodes.iter().map(|(node, _)| *node).collect(),
-            clients: own.clients.clone(),
+            zone: group.zone.clone(),
+            nodes: group.nodes.iter().map(|(node, _)| *node).collect(),
+            clients: group.clients.clone(),
         },
         frame,
         header: band(PADDING, heights.header),
@@ -194,10 +195,12 @@ fn outskirts(sites: &[Site], corridor: Area, size: Size) -> Vec<Area> {
     };
     let (first, last) = (&sites[0], &sites[sites.len() - 1]);
     let (left, right) = (MARGIN, size.width - MARGIN);
+    let name_top = corridor.bottom() - Detail::Number.size().1;
+    if last.facing > 0.0 {
+        let top = name_top.min(corridor.top() + 0.6 * corridor.height);
+        return vec![between(left, top, right, size.height - 2.0)];
+    }
     let mut rooms = match sites.len() {
-        _ if last.facing > 0.0 => {
-            vec![between(left, corridor.at.y + 0.1 * corridor.height, right, size.height - MARGIN)]
-        }
         2 => vec![between(last.frame.right() + 8.0, first.row.top(), right, last.row.bottom())],
         _ => {
             let (top, bottom) = (last.frame.top() + 2.0, last.frame.bottom() - 1.5 * LABEL.1 - 2.0);
@@ -208,13 +211,7 @@ fn outskirts(sites: &[Site], corridor: Area, size: Size) -> Vec<Area> {
             ]
         }
     };
-    // Only a name stands there.
-    let height = Detail::Number.size().1;
-    rooms.push(between(
-        corridor.at.x,
-        corridor.bottom() - height,
-        corridor.right(),
-        corridor.bottom(),
-    ));
+    // In the corridor, a client is only a name.
+    rooms.push(between(corridor.at.x, name_top, corridor.right(), corridor.bottom()));
     rooms
 }

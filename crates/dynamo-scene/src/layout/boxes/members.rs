@@ -9,20 +9,20 @@ use dynamo_sim::data_centres::DataCentres;
 /// More data centres stay on the ring.
 const MOST_BOXES: usize = 3;
 
-/// Which nodes get tiles, from the most. All but the last include the key's primaries.
+/// Which nodes get tiles, from the largest budget. All but the last include the key's primaries.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Tiles {
+pub(super) enum TileBudget {
     TwoFallbacksEach,
     OneFallbackEach,
     FirstFallback,
-    None,
+    NoTiles,
 }
 
 /// The nodes and clients of one box.
 pub(super) struct Members {
     pub zone: Zone,
-    /// Each node with the last choice that still gives it a tile, if any does.
-    pub nodes: Vec<(NodeId, Option<Tiles>)>,
+    /// Each node with the smallest budget that gives it a tile, if any does.
+    pub nodes: Vec<(NodeId, Option<TileBudget>)>,
     pub clients: Vec<ClientId>,
     /// Whether the name of each node fits into a circle.
     pub has_short_names: bool,
@@ -30,9 +30,9 @@ pub(super) struct Members {
 
 impl Members {
     /// The nodes that have no tile.
-    pub(super) fn small(&self, tiles: Tiles) -> impl Iterator<Item = NodeId> {
-        let is_small = move |(_, last): &&(NodeId, Option<Tiles>)| *last < Some(tiles);
-        self.nodes.iter().filter(is_small).map(|(node, _)| *node)
+    pub(super) fn untiled(&self, budget: TileBudget) -> impl Iterator<Item = NodeId> {
+        let has_tile = move |smallest: Option<TileBudget>| smallest.is_some_and(|it| budget <= it);
+        self.nodes.iter().filter(move |(_, smallest)| !has_tile(*smallest)).map(|(node, _)| *node)
     }
 }
 
@@ -44,7 +44,7 @@ pub(super) fn of(view: &View, key: Option<Position>) -> Option<Vec<Members>> {
     let last = *zones.last()?;
     let homes: Vec<(NodeId, &Zone)> =
         view.nodes.keys().map(|node| (*node, network::zone(view, *node).unwrap_or(last))).collect();
-    // A data centre keeps its box for as long as a node that has left it is drawn.
+    // Beside two others, a data centre that has left keeps its box while its nodes are drawn.
     for (_, zone) in &homes {
         if !zones.contains(zone) {
             zones.push(zone);
@@ -55,17 +55,17 @@ pub(super) fn of(view: &View, key: Option<Position>) -> Option<Vec<Members>> {
     }
     let order = key.map(|key| Preference::of(view, key));
     let members = |zone: &Zone| {
-        let own: Vec<NodeId> =
+        let group: Vec<NodeId> =
             homes.iter().filter(|(_, home)| *home == zone).map(|(node, _)| *node).collect();
-        let last_choice = |node: NodeId| match &order {
-            Some(order) => order.last_choice(node, &own),
-            None => Some(Tiles::FirstFallback),
+        let smallest_budget = |node: NodeId| match &order {
+            Some(order) => order.smallest_budget(node, &group),
+            None => Some(TileBudget::FirstFallback),
         };
         Members {
             zone: zone.clone(),
-            nodes: own.iter().map(|node| (*node, last_choice(*node))).collect(),
+            nodes: group.iter().map(|node| (*node, smallest_budget(*node))).collect(),
             clients: centres.get(zone).map(|centre| centre.clients.clone()).unwrap_or_default(),
-            has_short_names: own.iter().all(|node| view.name(*node).len() <= 2),
+            has_short_names: group.iter().all(|node| view.name(*node).len() <= 2),
         }
     };
     Some(zones.into_iter().map(members).collect())
@@ -88,15 +88,15 @@ impl Preference {
         Preference { primaries, fallbacks }
     }
 
-    /// The last choice that gives a tile to a node, given all nodes of its box.
-    fn last_choice(&self, node: NodeId, neighbours: &[NodeId]) -> Option<Tiles> {
+    /// The smallest budget that gives a tile to a node, given all nodes of its box.
+    fn smallest_budget(&self, node: NodeId, neighbours: &[NodeId]) -> Option<TileBudget> {
         if self.primaries.contains(&node) || self.fallbacks.first() == Some(&node) {
-            return Some(Tiles::FirstFallback);
+            return Some(TileBudget::FirstFallback);
         }
         let mut local = self.fallbacks.iter().filter(|other| neighbours.contains(other));
         match local.position(|other| *other == node)? {
-            0 => Some(Tiles::OneFallbackEach),
-            1 => Some(Tiles::TwoFallbacksEach),
+            0 => Some(TileBudget::OneFallbackEach),
+            1 => Some(TileBudget::TwoFallbacksEach),
             _ => None,
         }
     }

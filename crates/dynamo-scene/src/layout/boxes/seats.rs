@@ -6,15 +6,15 @@ use dynamo_sim::View;
 
 use super::fit::{Fit, LEAST_NAME, ONE_LINE};
 use super::members::Members;
-use super::{Boxes, MENU_WIDTH, NAME_FONT, Site, edge};
 use crate::layout::area::Area;
 use crate::layout::clients::pictured;
 use crate::layout::detail::Detail::{self, Compact, Dot, Mini, Name, Narrow, Number, Small, Tiny};
 use crate::layout::lens::DOT;
 use crate::layout::plan::Place;
+use crate::layout::sites::{Boxes, MENU_WIDTH, NAME_FONT, Site, edge};
 use crate::layout::{Size, Spot};
 use crate::shape::Point;
-use crate::stage::{SMALLEST, text_width};
+use crate::text::{SMALLEST, text_width};
 
 /// The distance between two clients.
 const GAP: f64 = 5.0;
@@ -22,16 +22,17 @@ const GAP: f64 = 5.0;
 const WIDEST_GATE: f64 = 56.0;
 const CLIENT_LEVELS: [Detail; 7] = [Small, Compact, Narrow, Mini, Tiny, Name, Number];
 
-pub(super) fn of_nodes(members: &[Members], fit: &Fit, boxes: &Boxes) -> Map<NodeId, Spot> {
+pub(super) fn place_nodes(members: &[Members], fit: &Fit, boxes: &Boxes) -> Map<NodeId, Spot> {
     let mut spots = Map::new();
-    for (own, site) in members.iter().zip(&boxes.sites) {
-        let widths = fit.widths(own);
+    for (group, site) in members.iter().zip(&boxes.sites) {
+        let widths = fit.widths(group);
         let free = site.row.width - widths.iter().sum::<f64>();
-        let indent = fit.indent(own, members);
-        let gate = ((free - indent) / widths.len() as f64).clamp(fit.gate(), WIDEST_GATE);
+        let indent = fit.indent(group, members);
+        let gate = ((free - indent) / widths.len() as f64).clamp(fit.least_gate(), WIDEST_GATE);
         let margin = (free - gate * (widths.len() as f64 - 1.0)) / 2.0;
         let mut left = site.row.left() + margin.max(indent);
-        let dots: Vec<NodeId> = own.small(fit.tiles).filter(|_| fit.small == Dot).collect();
+        let dots: Vec<NodeId> =
+            group.untiled(fit.budget).filter(|_| fit.untiled_look == Dot).collect();
         let named = site.centre.nodes.iter().filter(|node| !dots.contains(node));
         for (node, width) in named.zip(widths) {
             let at = Point::new(left + width / 2.0, site.row.at.y);
@@ -51,15 +52,19 @@ pub(super) fn of_nodes(members: &[Members], fit: &Fit, boxes: &Boxes) -> Map<Nod
 }
 
 /// Places the clients, and gives each name the rest of its header.
-pub(super) fn of_clients(view: &View, size: Size, boxes: &mut Boxes) -> Map<ClientId, Place> {
+pub(super) fn place_clients_and_names(
+    view: &View,
+    size: Size,
+    boxes: &mut Boxes,
+) -> Map<ClientId, Place> {
     let mut places = Map::new();
     for site in &mut boxes.sites {
-        places.extend(fill_header(site));
+        places.extend(fill_header(site, size.explained.map(|request| request.client)));
     }
     let pictured = pictured(view, size);
     let homeless: Vec<ClientId> =
         pictured.iter().copied().filter(|client| !places.contains_key(client)).collect();
-    // A seat is kept for each lower number, so that a client's first request moves no other.
+    // A seat is kept for each lower number, so that the first request of a lower one moves nobody.
     let rank = |client: ClientId| {
         (1..client.0).filter(|lower| !places.contains_key(&ClientId(*lower))).count()
     };
@@ -93,8 +98,9 @@ fn hidden(at: Point) -> Place {
     Place { is_hidden: true, ..Place::new(Area::new(at, Number.size()), Number) }
 }
 
-/// Puts the clients at the right end of a header, and the name at its left end.
-fn fill_header(site: &mut Site) -> Vec<(ClientId, Place)> {
+/// Puts the clients at the right end of a header, and the name at its left end. If they are too many,
+/// the `explained` one still has a seat.
+fn fill_header(site: &mut Site, explained: Option<ClientId>) -> Vec<(ClientId, Place)> {
     let header = site.header;
     let whole_name = text_width(site.centre.zone.as_str(), NAME_FONT) + MENU_WIDTH + 6.0;
     let count_in =
@@ -114,7 +120,11 @@ fn fill_header(site: &mut Site) -> Vec<(ClientId, Place)> {
     // Clients stand next to their lane.
     let y = edge(&header, site.facing) - site.facing * room.1 / 2.0;
     let mut places = Vec::new();
-    for (index, client) in site.centre.clients.iter().enumerate() {
+    let mut clients = site.centre.clients.clone();
+    if let Some(index) = clients.iter().position(|client| Some(*client) == explained) {
+        clients.swap(index, index.min(shown.saturating_sub(1)));
+    }
+    for (index, client) in clients.iter().enumerate() {
         let x = left + (room.0 + GAP) * (index.min(shown) + 1) as f64 - room.0 / 2.0;
         let place = Place::new(Area::new(Point::new(x, y), room), detail);
         places.push((*client, if index < shown { place } else { hidden(Point::new(left, y)) }));
@@ -125,7 +135,8 @@ fn fill_header(site: &mut Site) -> Vec<(ClientId, Place)> {
     places
 }
 
-/// The seats outside the boxes in the most detail that has so many, and if possible two.
+/// The most detailed seats outside the boxes that hold `count` clients, and at least two if no box has
+/// clients.
 fn seats_outside(boxes: &Boxes, count: usize) -> Option<Vec<Place>> {
     let wanted = if boxes.sites.iter().all(|site| site.centre.clients.is_empty()) {
         count.max(2)

@@ -3,10 +3,10 @@
 
 use dynamo_core::Endpoint;
 
-use super::{Boxes, Site, edge};
 use crate::layout::Way;
 use crate::layout::area::Area;
 use crate::layout::plan::Plan;
+use crate::layout::sites::{Boxes, Site, edge};
 use crate::layout::way::mix;
 use crate::shape::Point;
 
@@ -90,16 +90,18 @@ impl Plan {
         let start = course.port(&client.area, home.facing, node.area.at.x, course.offset);
         let end = course.port(&node.area, site.facing, client.area.at.x, course.offset);
         let mut gates = self.gates(home);
-        gates.sort_by_key(|x| (2.0 * (x - start.x).abs() + (x - end.x).abs()).to_bits());
+        let detour = |x: &f64| 2.0 * (x - start.x).abs() + (x - end.x).abs();
+        gates.sort_by(|one, other| detour(one).total_cmp(&detour(other)));
         let mut curves = Vec::new();
         for x in gates.into_iter().take(3) {
             let [entry, exit] =
                 [-home.facing, home.facing].map(|side| Point::new(x, edge(&home.row, side)));
             let lane = entry.y - home.facing * home.outer_lane() / 2.0;
             // A gate that is not in front of the client is reached along the lane.
-            let start =
-                Point::new(x.clamp(client.area.left() + 8.0, client.area.right() - 8.0), start.y);
-            for y in levels(boxes, course.offset) {
+            let reach = (client.area.width / 2.0 - 24.0).max(0.0);
+            let across = (x - client.area.at.x).clamp(-reach, reach);
+            let start = Point::new(client.area.at.x + across, start.y);
+            for y in corridor_heights(boxes, course.offset) {
                 let turn = Point::new(f64::midpoint(x, end.x), y);
                 let through = [start, Point::new(x, lane), entry, mix(entry, exit, 0.5), exit];
                 curves.push(
@@ -125,7 +127,7 @@ impl Plan {
 }
 
 /// The heights at which a way can run along the corridor.
-fn levels(boxes: &Boxes, offset: f64) -> [f64; 3] {
+fn corridor_heights(boxes: &Boxes, offset: f64) -> [f64; 3] {
     let corridor = boxes.corridor;
     [0.45, 0.2, 0.75].map(|share| corridor.top() + share * corridor.height + offset / 2.0)
 }
@@ -159,10 +161,11 @@ fn curves_of_nodes(boxes: &Boxes, [one, other]: [End<'_>; 2], course: Course) ->
     let inward = course.offset * across.signum();
     let from = course.port(&one.area, site.facing, other.area.at.x, inward);
     let to = course.port(&other.area, site.facing, one.area.at.x, -inward);
+    // The rest of the corridor is left to the ways into a lower box.
+    let upper_part = if boxes.sites.iter().any(|site| site.facing < 0.0) { 0.6 } else { 0.9 };
     let (start, room, span) = match site.centre.zone == other_site.centre.zone {
         true => (edge(&site.row, site.facing), site.inner_lane(), site.frame.width),
-        // The lower part of the corridor is left to the ways into the lower box.
-        false => (boxes.corridor.top(), 0.6 * boxes.corridor.height, boxes.corridor.width),
+        false => (boxes.corridor.top(), upper_part * boxes.corridor.height, boxes.corridor.width),
     };
     // A longer way passes outside the shorter ones.
     let usual = 0.4 + 0.45 * across.abs() / span;
@@ -200,7 +203,7 @@ fn from_outskirts(
 ) -> Vec<Vec<Point>> {
     let to = course.port(&node, site.facing, client.at.x, course.offset);
     let mut curves = Vec::new();
-    for y in levels(boxes, course.offset) {
+    for y in corridor_heights(boxes, course.offset) {
         let direction = (y - client.at.y).signum();
         if (y - client.at.y).abs() < client.height / 2.0 + 4.0 {
             let y = y.clamp(client.top() + 6.0, client.bottom() - 6.0);

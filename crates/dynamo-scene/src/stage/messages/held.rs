@@ -13,7 +13,7 @@ use crate::layout::area::Area;
 use crate::shape::{Item, Shape};
 use crate::stage::parts::room::{FINGER, Room};
 use crate::stage::parts::scene::Scene;
-use crate::stage::parts::text::{SMALLEST, centred, fitted, text_width};
+use crate::text::{SMALLEST, centred, fitted, text_width};
 
 /// The beginning of the ID of the button that releases a message.
 pub const RELEASE: &str = "release.";

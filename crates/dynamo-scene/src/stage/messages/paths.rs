@@ -13,8 +13,8 @@ use crate::mark::cross;
 use crate::shape::{Item, Point, Shape};
 use crate::stage::parts::room::Room;
 use crate::stage::parts::scene::Scene;
-use crate::stage::parts::text::{SMALLEST, centred, text_width};
 use crate::stage::ring::partition::barrier;
+use crate::text::{SMALLEST, centred, text_width};
 
 /// With more lines than this, none is named.
 const MOST_NAMED: usize = 4;

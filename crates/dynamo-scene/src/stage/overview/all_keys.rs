@@ -28,11 +28,11 @@ use crate::shape::{Item, Shape};
 use crate::stage::messages::flight::part;
 use crate::stage::parts::room::{Room, beside};
 use crate::stage::parts::scene::Scene;
-use crate::stage::parts::text::{SMALLEST, centred, text_width};
 use crate::stage::ring::keys;
 use crate::stage::ring::partition::barrier;
 use crate::stage::tiles::content::{Content, Note, Style};
 use crate::stage::tiles::nodes;
+use crate::text::{SMALLEST, centred, text_width};
 
 /// The most writes in flight that are drawn.
 const MOST_WRITES: usize = 300;

@@ -10,7 +10,7 @@ use crate::mark::cross;
 use crate::shape::{Item, Shape};
 use crate::stage::parts::room::{Room, beside};
 use crate::stage::parts::scene::Scene;
-use crate::stage::parts::text::{SMALLEST, centred, text_width};
+use crate::text::{SMALLEST, centred, text_width};
 
 pub(in crate::stage) struct Arrow {
     pub from: NodeId,

@@ -15,10 +15,10 @@ use crate::shape::{Item, Point, Shape};
 use crate::stage::messages::flight::part;
 use crate::stage::parts::room::{Room, edges};
 use crate::stage::parts::scene::Scene;
-use crate::stage::parts::text::{SMALLEST, centred, text_width};
 use crate::stage::ring::partition::barrier;
 use crate::stage::tiles::content::{Content, Note, State, Style};
 use crate::stage::tiles::nodes;
+use crate::text::{SMALLEST, centred, text_width};
 
 /// With more informed nodes than this, times would hide the arrows.
 const MOST_TIMED: usize = 8;

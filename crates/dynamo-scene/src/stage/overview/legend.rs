@@ -8,7 +8,7 @@ use crate::layout::area::Area;
 use crate::layout::plan::Plan;
 use crate::shape::{Item, Point};
 use crate::stage::parts::room::{Room, edges};
-use crate::stage::parts::text::{SMALLEST, starting, text_width};
+use crate::text::{SMALLEST, starting, text_width};
 
 /// A corner, as parts of the width and the height.
 pub(in crate::stage) type Corner = [f64; 2];

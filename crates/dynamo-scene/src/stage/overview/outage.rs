@@ -10,7 +10,7 @@ use crate::palette::risk_class;
 use crate::shape::Item;
 use crate::stage::parts::room::{Room, edges};
 use crate::stage::parts::scene::Scene;
-use crate::stage::parts::text::{SMALLEST, centred, text_width};
+use crate::text::{SMALLEST, centred, text_width};
 
 /// The IDs of the short counts. The first is also their heading.
 const SHORT: [[&str; 3]; 2] =

@@ -23,8 +23,8 @@ use crate::palette::{node_class, risk_class};
 use crate::shape::{Item, Point, Shape, place};
 use crate::stage::parts::room::{Room, beside};
 use crate::stage::parts::scene::Scene;
-use crate::stage::parts::text::{SMALLEST, centred, fitted, fitted_name, text_width};
 use crate::stage::ring::extent;
+use crate::text::{SMALLEST, centred, fitted, fitted_name, text_width};
 
 /// The most keys that have names.
 pub(in crate::stage) const MOST_NAMED: usize = 12;

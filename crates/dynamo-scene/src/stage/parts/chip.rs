@@ -4,9 +4,9 @@ use dynamo_core::{RequestId, Value};
 use dynamo_explain::excerpt;
 use dynamo_explain::phrases::text::isolated;
 
-use super::text::{REGULAR, SMALLEST, centred, ending, starting, text_width, wrapped};
 use crate::layout::area::Area;
 use crate::shape::{Item, Point};
+use crate::text::{REGULAR, SMALLEST, centred, ending, starting, text_width, wrapped};
 
 /// The space before a chip's name, and between two chips without values.
 const PAD: f64 = 6.0;

@@ -3,10 +3,10 @@
 use dynamo_analysis::pick::Pick;
 
 use super::chip::{Chip, row_items, row_width, shortened_row};
-use super::text::{REGULAR, SMALLEST, centred, ending, starting, text_width};
 use crate::layout::area::Area;
 use crate::layout::detail::Detail;
 use crate::shape::{Item, Point, Shape, number, place};
+use crate::text::{REGULAR, SMALLEST, centred, ending, starting, text_width};
 
 pub(in crate::stage) enum Footer {
     /// A dark row, which marks its tile as the coordinator.

@@ -5,11 +5,11 @@ use std::f64::consts::TAU;
 
 use dynamo_core::Endpoint;
 
-use super::text::text_width;
 use crate::layout::area::Area;
 use crate::layout::plan::{Plan, Region};
 use crate::layout::{Way, around};
 use crate::shape::{Item, Point, Shape};
+use crate::text::text_width;
 
 /// The size of a finger.
 pub(in crate::stage) const FINGER: (f64, f64) = (44.0, 44.0);

@@ -1,11 +1,11 @@
 //! A sample of each kind of thing that is drawn, for the legend.
 
-use super::text::centred;
 use crate::badges::Badge;
 use crate::layout::arc;
 use crate::layout::area::Area;
 use crate::mark::{cross, question, tick};
 use crate::shape::{Item, Point, Shape};
+use crate::text::centred;
 
 /// The width and the height of a symbol.
 pub const SYMBOL: (f64, f64) = (112.0, 44.0);

@@ -17,7 +17,7 @@ use crate::layout::{angle_of, around, turn};
 use crate::shape::{Item, Point, Shape, place};
 use crate::stage::parts::room::{Room, touching};
 use crate::stage::parts::scene::Scene;
-use crate::stage::parts::text::{REGULAR, SMALLEST, centred, fitted, text_width};
+use crate::text::{REGULAR, SMALLEST, centred, fitted, text_width};
 
 /// The most keys that are drawn. Positions are hashes, so the first keys by name are a fair sample.
 const MOST: usize = 100;

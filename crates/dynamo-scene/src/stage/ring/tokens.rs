@@ -8,7 +8,7 @@ use crate::layout::area::Area;
 use crate::layout::nodes::Form;
 use crate::shape::{Item, Point};
 use crate::stage::parts::scene::Scene;
-use crate::stage::parts::text::{centred, text_width};
+use crate::text::{centred, text_width};
 
 /// The font size and the height of a label.
 const SIZE: f64 = 12.0;

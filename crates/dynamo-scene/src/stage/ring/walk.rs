@@ -12,7 +12,7 @@ use crate::layout::{angle_of, spread};
 use crate::mark::cross;
 use crate::shape::{Item, Shape};
 use crate::stage::parts::scene::Scene;
-use crate::stage::parts::text::{SMALLEST, centred};
+use crate::text::{SMALLEST, centred};
 
 /// The radius of the disc with a rank.
 const RANK: f64 = 9.0;

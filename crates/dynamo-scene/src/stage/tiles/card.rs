@@ -4,7 +4,7 @@ use super::content::{Content, State};
 use crate::layout::area::Area;
 use crate::layout::detail::Detail;
 use crate::shape::Item;
-use crate::stage::parts::text::{SMALLEST, centred, fitted_name, text_width};
+use crate::text::{SMALLEST, centred, fitted_name, text_width};
 
 /// The distance of the name and of the line from the middle.
 const OFFSET: f64 = 9.5;

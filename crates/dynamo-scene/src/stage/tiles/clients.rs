@@ -11,7 +11,7 @@ use dynamo_sim::trace::{Access, Ended};
 use dynamo_sim::view::RequestView;
 
 use super::content::{Content, Group, Note, Style};
-use crate::layout::boxes::Site;
+use crate::layout::sites::Site;
 use crate::stage::messages::crowd::is_crowd;
 use crate::stage::parts::scene::Scene;
 

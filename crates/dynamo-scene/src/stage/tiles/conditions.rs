@@ -13,7 +13,7 @@ use crate::layout::detail::Detail;
 use crate::shape::Item;
 use crate::stage::parts::room::{Room, beside};
 use crate::stage::parts::scene::Scene;
-use crate::stage::parts::text::{SMALLEST, centred, text_width};
+use crate::text::{SMALLEST, centred, text_width};
 
 /// Marks a primary that lacks a sibling which nothing is about to bring. Its own versions are
 /// current, so none of its chips says "old". A partition or a hint already shows why it lacks one.

@@ -6,7 +6,7 @@ use dynamo_explain::phrases::machines::SignKind;
 use crate::shape::{Item, Point};
 use crate::stage::parts::chip::Chip;
 use crate::stage::parts::footer::Footer;
-use crate::stage::parts::text::{REGULAR, SMALLEST, fitted, starting, text_width};
+use crate::text::{REGULAR, SMALLEST, fitted, starting, text_width};
 
 /// What kind of thing a note says, which decides how it looks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -9,7 +9,7 @@ use crate::layout::detail::Detail;
 use crate::shape::Point;
 use crate::stage::parts::chip::{self, Chip, Space, Texts};
 use crate::stage::parts::footer::Footer;
-use crate::stage::parts::text::{SMALLEST, fitted_name, text_width};
+use crate::text::{SMALLEST, fitted_name, text_width};
 
 /// The height of a line of text.
 const LINE: f64 = 16.0;

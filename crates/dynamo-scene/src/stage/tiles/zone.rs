@@ -6,7 +6,7 @@ use dynamo_core::NodeId;
 use super::content::{Note, Style};
 use crate::stage::parts::scene::Scene;
 
-/// The name of the note.
+/// The note's ID.
 pub(super) const ZONE: &str = "zone";
 
 /// The note of a node in a cluster with several zones. Its shorter wordings still tell them apart.

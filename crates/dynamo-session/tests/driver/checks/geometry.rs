@@ -164,7 +164,8 @@ fn check_boxes(sight: &RingData, picture: &Picture, faults: &mut Vec<String>) {
             assert!(frame.contains(Bounds::of(tile)), "{} is outside its box", tile.id);
         }
         let is_here = |end: &String| tiles.iter().any(|tile| name(tile) == *end);
-        for arrow in picture.items.iter().filter(|item| has(item, "way")) {
+        // The wings of a head may reach over the edge of a low box.
+        for arrow in picture.items.iter().filter(|item| has(item, "way") && !has(item, "head")) {
             let is_local = ends(sight, arrow).is_some_and(|ends| ends.iter().all(is_here));
             if is_local && points(arrow).iter().any(|at| frame.distance(*at) > 0.0) {
                 faults.push(format!("{} leaves its box", arrow.id));

@@ -8,9 +8,9 @@ use crate::layout::detail::Detail;
 use crate::shape::{Item, Point, Shape, number, place};
 use crate::stage::parts::chip;
 use crate::stage::parts::footer::Footer;
-use crate::stage::parts::text::{SMALLEST, centred, fitted_name, starting, text_width};
 use crate::stage::tiles::card;
 use crate::stage::tiles::content::{Content, Group, Note, State, Style};
+use crate::text::{SMALLEST, centred, fitted_name, starting, text_width};
 
 impl Tile {
     /// Draws the frame and the name.
