@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { expect } from "../helpers/expect.mjs";
 import { journey } from "../helpers/journey.mjs";
-import { button, card, cleanInBothThemes, rested, text, trafficMode } from "../helpers/page.mjs";
+import { button, card, cleanInBothThemes, rested, seek, text, trafficMode } from "../helpers/page.mjs";
 import { THREE_DATA_CENTRES } from "../helpers/data-centres.mjs";
 import { FREE, perform } from "../helpers/views.mjs";
 
@@ -26,6 +26,8 @@ journey("the keyboard cuts off a data centre and heals it, and its inspector has
 
 journey("a box of Traffic crashes its nodes, and shows the figures of its own clients", FREE, async ({ page }) => {
   await open(page);
+  await page.evaluate(() => dynamo.act("workload clients=3 rate=30 length=2s"));
+  await seek(page, 2_000_000);
   await trafficMode(page);
   await box(page, "west").click();
   await expect(card(page)).toContainText("The requests of c2 go to west.");

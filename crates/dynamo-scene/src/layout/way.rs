@@ -103,8 +103,10 @@ impl Way {
 
     /// The first parameter outside the sender, and the last one outside the receiver.
     fn outside(&self, is_outside: impl Fn(&Area, Point) -> bool) -> (f64, f64) {
+        // A way of more than two curves is long, and needs finer steps to start at its tile.
+        let halvings = if self.joints[1] < 1.0 { 12 } else { 9 };
         let edge = |tile: &Area, mut inside: f64, mut outside: f64| {
-            for _ in 0..9 {
+            for _ in 0..halvings {
                 let middle = (inside + outside) / 2.0;
                 *if is_outside(tile, self.point(middle)) { &mut outside } else { &mut inside } =
                     middle;
