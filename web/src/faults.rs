@@ -10,6 +10,7 @@ use crate::parts::{act_button, node};
 use crate::state::shown::PanelProps;
 use crate::state::store::{Dispatch, use_dispatch};
 use dynamo_core::Endpoint;
+use dynamo_explain::phrases::descriptions::zone_term;
 use dynamo_scene::stage::{NoCut, Stops, cut_off};
 use dynamo_session::commands::offers::zone_has;
 use dynamo_session::session::{Action, Select};
@@ -52,10 +53,11 @@ fn zones(shown: &Shown, dispatch: &Dispatch) -> Html {
                 buttons.push(act_button(dispatch, &name, name.clone(), command));
             }
         };
-        offer(true, crash_zone(&zone), Command::CrashZone(zone.clone()));
-        offer(false, restart_zone(&zone), Command::RestartZone(zone.clone()));
+        offer(true, crash_zone(&shown.view, &zone), Command::CrashZone(zone.clone()));
+        offer(false, restart_zone(&shown.view, &zone), Command::RestartZone(zone.clone()));
     }
-    html! { if !buttons.is_empty() { <section>{ tag::heading("Zones") }<div class="actions">{ buttons }</div></section> } }
+    let heading = format!("{}s", zone_term(&shown.view));
+    html! { if !buttons.is_empty() { <section>{ tag::heading(heading) }<div class="actions">{ buttons }</div></section> } }
 }
 
 #[component]

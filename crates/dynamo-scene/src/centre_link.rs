@@ -1,7 +1,6 @@
 //! What the line between two data centres says, in One key, in Traffic and in an inspector.
 
 use dynamo_core::Duration;
-use dynamo_explain::phrases::length;
 use dynamo_sim::View;
 use dynamo_sim::data_centres::DataCentre;
 use dynamo_sim::latency::Model;
@@ -28,15 +27,24 @@ impl LinkWords {
         let between = format!("A message between {from} and {to} takes");
         let (label, title) = match view.settings.zone_latency {
             Some(latency) => {
-                let total = length(Duration::micros(typical(latency.body) + delay.as_micros()));
+                let total = in_millis(Duration::micros(typical(latency.body) + delay.as_micros()));
                 (format!("~{total}"), format!("{between} about {total}, one way."))
             }
             None if delay == Duration::ZERO => {
                 (String::new(), format!("There is no extra delay between {from} and {to}."))
             }
-            None => (length(delay), format!("{between} {} more, one way.", length(delay))),
+            None => (in_millis(delay), format!("{between} {} more, one way.", in_millis(delay))),
         };
         LinkWords { is_cut: false, label, title }
+    }
+}
+
+/// A delay in the unit in which New cluster asks for it, unless it is a second or more.
+fn in_millis(delay: Duration) -> String {
+    match delay.as_micros() {
+        micros @ ..1_000 => format!("{} ms", micros as f64 / 1_000.0),
+        micros @ ..1_000_000 => format!("{} ms", (micros + 500) / 1_000),
+        micros => format!("{} s", (micros as f64 / 100_000.0).round() / 10.0),
     }
 }
 

@@ -6,9 +6,10 @@ pub mod until;
 
 use std::fmt::Display;
 
-use dynamo_sim::english;
+use dynamo_explain::phrases::descriptions::zone_term;
 use dynamo_sim::history::recorded::Difference;
 use dynamo_sim::history::{BranchError, BranchTree, Place};
+use dynamo_sim::{View, english};
 
 /// The warnings about a lesson file, as sentences.
 pub fn unused_lines(markdown: &str) -> Vec<String> {
@@ -114,13 +115,13 @@ pub(crate) fn link_not_opened(wrong: impl Display) -> String {
 }
 
 /// The label of the button that crashes a zone.
-pub fn crash_zone(zone: impl Display) -> String {
-    format!("Crash zone {zone}")
+pub fn crash_zone(view: &View, zone: impl Display) -> String {
+    format!("Crash {} {zone}", zone_term(view).to_lowercase())
 }
 
 /// The label of the button that restarts a zone.
-pub fn restart_zone(zone: impl Display) -> String {
-    format!("Restart zone {zone}")
+pub fn restart_zone(view: &View, zone: impl Display) -> String {
+    format!("Restart {} {zone}", zone_term(view).to_lowercase())
 }
 
 #[cfg(test)]

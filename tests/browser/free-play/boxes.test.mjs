@@ -6,6 +6,8 @@ import { button, card, cleanInBothThemes, rested, seek, text, trafficMode } from
 import { THREE_DATA_CENTRES } from "../helpers/data-centres.mjs";
 import { FREE, perform } from "../helpers/views.mjs";
 
+const PHONE = { ...FREE, viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true };
+
 const box = (page, name) => page.getByRole("button", { name: new RegExp(`^Data centre ${name} `) });
 const open = (page) => page.evaluate((script) => dynamo.open(script), THREE_DATA_CENTRES);
 
@@ -30,11 +32,20 @@ journey("a box of Traffic crashes its nodes, and shows the figures of its own cl
   await seek(page, 2_000_000);
   await trafficMode(page);
   await box(page, "west").click();
-  await expect(card(page)).toContainText("The requests of c2 go to west.");
+  await expect(card(page)).toContainText("The load balancer sends c2 to west.");
   await expect(card(page).getByRole("row", { name: /^Latency/ })).toContainText("ms");
+  await expect(card(page).locator("caption")).toHaveText(/^What clients saw/);
   await button(page, "Crash all nodes of west").click();
   await expect(page.locator(".strip-tile.down")).toHaveCount(3);
-  await expect(card(page)).toContainText("The requests of c2 go to east or south.");
+  await expect(card(page)).toContainText("The load balancer sends c2 to east or south.");
   await button(page, "Restart all nodes of west").click();
   await expect(page.locator(".strip-tile.down")).toHaveCount(0);
+});
+
+journey("on a phone, traffic can be started from the picture of three data centres", PHONE, async ({ page }) => {
+  await open(page);
+  await page.locator("#mode-menu").selectOption("Traffic");
+  await expect(button(page, "Switch it on")).toBeInViewport({ ratio: 1 });
+  await button(page, "Switch it on").tap();
+  await expect(page.getByRole("region", { name: "Health" })).toBeVisible();
 });

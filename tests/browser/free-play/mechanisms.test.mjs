@@ -43,11 +43,10 @@ journey("only a node that is down can be replaced", async ({ page }) => {
 
 journey("zones and the zone of a client are shown", { hash: "#open=two-data-centres" }, async ({ page }) => {
   await seek(page, 900_000);
-  const names = await page.locator(".stage-field .region-name").allTextContents();
-  assert.deepEqual(names.sort(), ["Zone east", "Zone west"]);
-  await page.getByText(/^\d+ ms between zones$/).waitFor();
+  assert.deepEqual(await page.locator(".stage-field .site-name").allTextContents(), ["east", "west"]);
+  assert.equal(await page.locator(".stage-field .site-delay").textContent(), "80 ms");
   await onRing(page, "c2").click();
-  await card(page).getByText(/^This client is in zone west/).waitFor();
+  await card(page).getByText(/^This client is in west/).waitFor();
 });
 
 journey("three data centres get their quorum from a list, and lead to the laboratory", { hash: "#free" }, async ({ page }) => {

@@ -189,7 +189,7 @@ export const answer = (page) => page.locator(".answer");
 
 // Something on the ring, by the beginning of its name.
 export const onRing = (page, name) =>
-  page.getByRole("group", { name: /^The ring/ }).getByRole("button", { name: new RegExp(`^${name}\\b`) }).first();
+  page.getByRole("group", { name: /^The (ring|data centres)/ }).getByRole("button", { name: new RegExp(`^${name}\\b`) }).first();
 
 // A point of the screen on an arrow.
 export const pointOn = (line) => line.evaluate((it) => {

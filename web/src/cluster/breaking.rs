@@ -152,6 +152,15 @@ impl Traffic {
         Traffic { running: loads.at(now), next: shown.run.next_traffic(now) }
     }
 
+    pub(crate) fn start_button(&self, dispatch: &Dispatch) -> Html {
+        let start = Action::in_turn(Command::Workload(self.next));
+        tag::command_button(
+            "button is-main",
+            "Switch it on",
+            dispatch.callback::<MouseEvent>(start),
+        )
+    }
+
     pub(crate) fn switch(&self, dispatch: &Dispatch) -> Html {
         let is_on = self.running.is_some();
         let other = if is_on { Workload::off() } else { self.next };

@@ -34,8 +34,13 @@ pub(crate) fn Figure(FigureProps { session, caption }: &FigureProps) -> Html {
     let shown = use_shown(session);
     if shown.is_traffic() {
         let strip = html! { <ClusterStrip shown={shown.clone()} is_animated=false has_power=false on_pick={Callback::noop()} on_command={Callback::noop()} /> };
-        let picture =
-            traffic::picture(&shown, session.playhead().time, FiguresPlace::OnStage, strip);
+        let picture = traffic::picture(
+            &shown,
+            session.playhead().time,
+            FiguresPlace::OnStage,
+            strip,
+            Html::default(),
+        );
         let caption =
             caption.clone().or_else(|| shown.report.as_ref().map(|report| report.caption().into()));
         return html! {

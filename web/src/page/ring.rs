@@ -15,6 +15,7 @@ use dynamo_sim::{Command, Time};
 use yew::prelude::*;
 
 use super::traffic::{self, FiguresPlace};
+use crate::cluster::breaking::Traffic;
 use crate::kit::anchored::Anchored;
 use crate::kit::hooks::{REDUCED_MOTION, use_media};
 use crate::kit::tag;
@@ -181,7 +182,10 @@ fn ring(props: &RingProps, is_still: bool, dispatch: Dispatch) -> Html {
     let RingProps { session, shown, surface, power, .. } = props;
     // With reduced motion, playback is a series of stills, and each must be complete.
     let is_animated = !is_still && session.player.is_playing();
-    let send = Callback::from(move |action: Action| dispatch.dispatch(action));
+    let send = {
+        let dispatch = dispatch.clone();
+        Callback::from(move |action: Action| dispatch.dispatch(action))
+    };
     let on_pick = send.reform(|pick: Pick| Select::Pick(Some(pick)).into());
     let edit = if surface.commands { send.clone() } else { Callback::noop() };
     let mut on_command = edit.reform(Action::on_ring);
@@ -201,7 +205,13 @@ fn ring(props: &RingProps, is_still: bool, dispatch: Dispatch) -> Html {
     }
     if shown.is_traffic() {
         let strip = html! { <ClusterStrip shown={shown.clone()} {is_animated} has_power={surface.power} {on_pick} {on_command} /> };
-        return traffic::picture(shown, session.playhead().time, props.figures, strip);
+        // On a phone, the switch is far below the picture.
+        let start = if surface.modes {
+            Traffic::of(shown).start_button(&dispatch)
+        } else {
+            Html::default()
+        };
+        return traffic::picture(shown, session.playhead().time, props.figures, strip, start);
     }
     let mut sight = ring_data::sight(session, shown, *surface, is_animated);
     if has_only_power {

@@ -20,13 +20,23 @@ pub(crate) enum FiguresPlace {
     OnStage,
 }
 
-/// The strip, the chart, and as much of the figures as the stage has.
-pub(crate) fn picture(shown: &Shown, now: Time, figures: FiguresPlace, strip: Html) -> Html {
+/// The strip, the chart, and as much of the figures as the stage has. `start` is shown until the run
+/// has traffic.
+pub(crate) fn picture(
+    shown: &Shown,
+    now: Time,
+    figures: FiguresPlace,
+    strip: Html,
+    start: Html,
+) -> Html {
     let class =
         classes!("traffic-stage", (figures != FiguresPlace::Beside).then_some("has-headlines"));
     let Some(report) = shown.report.clone() else {
         return html! {
-            <div class="traffic-stage">{ strip }<p class="traffic-empty">{ "Switch Traffic on to chart what clients experience." }</p></div>
+            <div class="traffic-stage">
+                { strip }
+                <div class="traffic-empty"><p>{ "Switch Traffic on to chart what clients experience." }</p>{ start }</div>
+            </div>
         };
     };
     html! {

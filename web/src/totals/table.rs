@@ -9,6 +9,7 @@ use dynamo_session::shown::health::{Report, WHY_LATEST};
 use dynamo_sim::english;
 use yew::prelude::*;
 
+use super::period;
 use crate::state::store::{Dispatch, use_dispatch};
 
 /// The failed requests and the stale reads, which matter most.
@@ -21,7 +22,12 @@ pub(super) fn whole(report: &Report, caption: String, dispatch: &Dispatch) -> Ht
 
 /// The table of some clients alone.
 pub(crate) fn of_clients(report: &Report, clients: &[ClientId], dispatch: &Dispatch) -> Html {
-    table(&Figures::of_clients(&report.runs, clients), report, report.caption(), dispatch)
+    table(
+        &Figures::of_clients(&report.runs, clients),
+        report,
+        period::caption(report, false),
+        dispatch,
+    )
 }
 
 fn table(figures: &Figures, report: &Report, caption: String, dispatch: &Dispatch) -> Html {

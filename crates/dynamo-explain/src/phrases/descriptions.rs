@@ -288,8 +288,8 @@ pub fn client_routes(view: &View, centres: &DataCentres, centre: &DataCentre) ->
         let has_entry = |other: &&DataCentre| other.nodes.iter().any(|node| entries.contains(node));
         let zones = centres.all().iter().filter(has_entry).map(|other| other.zone.to_string());
         let route = match &zones.collect::<Vec<_>>()[..] {
-            [] => "reach no node".into(),
-            zones => format!("go to {}", zones.join(" or ")),
+            [] => "no node".into(),
+            zones => zones.join(" or "),
         };
         match routes.iter_mut().find(|(known, _)| *known == route) {
             Some((_, clients)) => clients.push(client.to_string()),
@@ -297,7 +297,7 @@ pub fn client_routes(view: &View, centres: &DataCentres, centre: &DataCentre) ->
         }
     }
     let sentence = |(route, clients): &(String, Vec<String>)| {
-        format!("The requests of {} {route}.", english::listed(clients))
+        format!("The load balancer sends {} to {route}.", english::listed(clients))
     };
     routes.iter().map(sentence).collect()
 }

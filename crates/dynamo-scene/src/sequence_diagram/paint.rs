@@ -173,6 +173,9 @@ impl Painter<'_> {
     fn names(&mut self) {
         let (frame, replicas) = (self.frame, self.context.replicas());
         let top = if frame.groups.is_empty() { 12.0 } else { 12.0 + HEADING };
+        // The names of data centres may have taken the room of the roles.
+        let has_roles = frame.groups.is_empty() || frame.step >= 34.0;
+        let rise = if has_roles { 6.0 } else { 0.0 };
         for end in &frame.lanes {
             let lane = frame.lane(*end).unwrap_or_default();
             let has_hint = |it: &Event| {
@@ -187,7 +190,7 @@ impl Painter<'_> {
                 Endpoint::Node(it) => (Pick::Node(it), ""),
             };
             let (at, anchor, room) = match frame.is_across {
-                true => (Point::new(12.0, lane - 6.0), Anchor::Start, frame.start - 16.0),
+                true => (Point::new(12.0, lane - rise), Anchor::Start, frame.start - 16.0),
                 false => (Point::new(lane, top), Anchor::Middle, frame.step + 4.0),
             };
             let (class, name) = (
@@ -199,7 +202,7 @@ impl Painter<'_> {
                 .add(&class, Shape::Text { at, text: cut(&name, room), size: 14.0, anchor });
             (item.id, item.title, item.touch) =
                 (format!("name.{end}"), Some(name), Some(Touch::Pick(pick)));
-            if room >= 50.0 {
+            if room >= 50.0 && has_roles {
                 self.canvas.text("aside", at.shifted(0.0, 15.0), role, TEXT, anchor);
             }
         }

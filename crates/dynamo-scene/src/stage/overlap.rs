@@ -38,7 +38,7 @@ fn area(tiles: &[Tile], node: NodeId) -> Option<Area> {
 /// The tiles of nodes in their order on the ring, if no other node lies between them.
 fn neighbours(scene: &Scene<'_>, tiles: &[Tile], nodes: &[NodeId]) -> Option<Vec<Area>> {
     // Among boxes, a band would run across the corridor.
-    let order = Some(&scene.plan.order).filter(|_| scene.plan.boxes.is_none())?;
+    let order = scene.plan.boxes.is_none().then_some(&scene.plan.order)?;
     let at = |index: usize| order[index % order.len()].1;
     let is_run = |first: &usize| (0..nodes.len()).all(|it| nodes.contains(&at(first + it)));
     let first = (0..order.len()).find(is_run).filter(|_| nodes.len() > 1)?;

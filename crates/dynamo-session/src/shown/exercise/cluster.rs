@@ -38,8 +38,8 @@ impl Row<'_> {
             Command::Heal => self.button("Heal", same),
             Command::Workload(it) if it.is_off() => self.button("Stop traffic", same),
             Command::Workload(_) => self.button("Start traffic", same),
-            Command::CrashZone(zone) => self.button(&crash_zone(zone), same),
-            Command::RestartZone(zone) => self.button(&restart_zone(zone), same),
+            Command::CrashZone(zone) => self.button(&crash_zone(view, zone), same),
+            Command::RestartZone(zone) => self.button(&restart_zone(view, zone), same),
             Command::Link(link) => {
                 // Dropping a message that belongs to no request changes its link twice.
                 let label = if *link == LinkCommand::usual(link.from, link.to) {
