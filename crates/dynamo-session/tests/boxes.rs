@@ -155,7 +155,8 @@ fn a_large_data_centre_gives_tiles_to_the_replicas_and_fallbacks_of_the_key() {
 
 #[test]
 fn a_line_across_the_boxes_cuts_nothing() {
-    let (from, to) = (Point::new(0.0, 310.0), Point::new(790.0, 310.0));
+    let from = Point::new(0.0, 310.0);
+    let to = Point::new(790.0, 310.0);
     assert!(knife(&view(&with_setup(THREE)), LAPTOP, from, to).is_none());
     assert!(knife(&view(&with_setup("nodes=9")), LAPTOP, from, to).is_some());
 }

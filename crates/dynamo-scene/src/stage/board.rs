@@ -2,7 +2,6 @@
 //! from the most important. A label that finds no room is left out.
 
 use dynamo_analysis::overview::Overview;
-use dynamo_analysis::pick::Pick;
 use dynamo_analysis::requests::trail::Trail;
 use dynamo_core::{Endpoint, Key};
 
@@ -11,6 +10,7 @@ use super::messages::{held, paths, transfers};
 use super::overview::arrows::Arrow;
 use super::overview::spokes::Spokes;
 use super::overview::{all_keys, gossip, outage};
+use super::parts::box_cuts;
 use super::parts::quorum::Quorum;
 use super::parts::room::{Room, Taken, edges, take_end};
 use super::parts::scene::Scene;
@@ -59,7 +59,7 @@ impl Board {
             if has_ring { keys::paint_marker(scene, &mut room, labels) } else { Area::default() };
         // A press finds a message of a crowd by the usual sizes.
         if !is_crowd(scene.view) {
-            let drawn = tiles.iter().filter_map(|it| Some((endpoint(it)?, it.area)));
+            let drawn = tiles.iter().filter_map(|it| Some((it.content.endpoint()?, it.area)));
             plan.fit(Drawn { tiles: drawn.collect(), marker });
         }
 
@@ -77,7 +77,8 @@ impl Board {
         }
         room.reserve_ways();
 
-        let coordinator = tiles.iter().find(|it| endpoint(it) == quorum.as_ref().map(|it| it.at));
+        let coordinator =
+            tiles.iter().find(|it| it.content.endpoint() == quorum.as_ref().map(|it| it.at));
         if let Some(tile) = coordinator {
             labels::paint_coordinator(scene, tile, &mut room, labels);
         }
@@ -155,7 +156,7 @@ impl Board {
 
     /// The tile of a node or client.
     pub(crate) fn tile(&self, of: Endpoint) -> Option<&Tile> {
-        self.tiles.iter().find(|it| endpoint(it) == Some(of))
+        self.tiles.iter().find(|it| it.content.endpoint() == Some(of))
     }
 
     /// Draws the arrows, and the frames and the names of the nodes.
@@ -178,14 +179,6 @@ impl Board {
     /// The labels that can be selected.
     pub(crate) fn stops(&self) -> impl Iterator<Item = Item> {
         self.labels.iter().filter(|it| it.is_stop).cloned()
-    }
-}
-
-pub(super) fn endpoint(tile: &Tile) -> Option<Endpoint> {
-    match tile.content.pick {
-        Pick::Node(node) => Some(node.into()),
-        Pick::Client(client) => Some(client.into()),
-        _ => None,
     }
 }
 
@@ -235,7 +228,8 @@ fn heal_among_boxes(
 ) -> (&'static str, Area) {
     let width = |text| text_width(text, SMALLEST + 1.0) + 16.0;
     let text = "Cut off · Heal";
-    let places = boxes::isolated(scene).map(|site| boxes::heal_places(site, (width(text), 24.0)));
+    let places =
+        box_cuts::isolated(scene).map(|site| boxes::heal_places(site, (width(text), 24.0)));
     if let Some(area) = places.and_then(|places| room.take(places)) {
         return (text, area);
     }

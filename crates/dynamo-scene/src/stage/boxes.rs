@@ -1,31 +1,23 @@
-//! The boxes of the data centres: their frames, names and links, and what a partition does to them.
+//! The boxes of the data centres: their frames, names and links, and the sides of their tiles.
 
 use dynamo_analysis::pick::Pick;
-use dynamo_core::Endpoint;
 use dynamo_explain::phrases::descriptions::{self, side_label};
 use dynamo_sim::data_centres::DataCentres;
 
+use super::parts::box_cuts::{is_cut_off, side};
 use super::parts::room::{FINGER, Room, beside};
 use super::parts::scene::Scene;
 use super::ring::partition::{FILLS, line};
 use super::tiles::tile::Tile;
 use crate::centre_link::LinkWords;
-use crate::layout::Way;
 use crate::layout::area::Area;
 use crate::layout::detail::Detail;
 use crate::layout::sites::{Boxes, Link, MENU_WIDTH, NAME_FONT, Site};
 use crate::shape::{Item, Point, Shape, place};
 use crate::text::{SMALLEST, centred, fitted_name, starting, text_width};
 
-/// How far outside a box the messages end that a partition stops.
-const BARRIER: f64 = 5.0;
-
 fn pick(site: &Site) -> Pick {
     Pick::DataCentre(site.centre.zone.clone())
-}
-
-fn is_cut_off(scene: &Scene<'_>, site: &Site) -> bool {
-    scene.plan.boxes.as_ref().is_some_and(|boxes| boxes.is_cut_off(site, &scene.view.links.cuts))
 }
 
 /// Draws the links and the frames with their names.
@@ -96,42 +88,6 @@ pub(super) fn paint_stops(scene: &Scene<'_>, boxes: &Boxes, items: &mut Vec<Item
         let stop = Item::new(format!("stop.site.{}", site.centre.zone), "stop", shape);
         items.push(stop.titled(title).picking(pick(site)).stopping());
     }
-}
-
-/// Whether the cut link between two boxes shows that these endpoints cannot reach each other.
-pub(super) fn are_separated(scene: &Scene<'_>, from: Endpoint, to: Endpoint) -> bool {
-    let Some(boxes) = &scene.plan.boxes else { return false };
-    let [one, other] = [from, to].map(|end| boxes.site_of(end).map(|site| &site.centre));
-    one.zip(other).is_some_and(|(one, other)| one.is_separated_from(other, &scene.view.links.cuts))
-}
-
-/// The fraction of its way at which a message between separated boxes ends: at the edge of the one that is
-/// cut off, or else of its receiver's.
-pub(super) fn barrier(scene: &Scene<'_>, [from, to]: [Endpoint; 2], way: &Way) -> Option<f64> {
-    const STEPS: u8 = 100;
-    let boxes = scene.plan.boxes.as_ref().filter(|_| are_separated(scene, from, to))?;
-    let (own, other) = (boxes.site_of(from)?, boxes.site_of(to)?);
-    let mut parts = (0..=STEPS).map(|step| f64::from(step) / f64::from(STEPS));
-    let is_outside = |site: &Site, part: f64| site.frame.distance(way.at(part)) >= BARRIER;
-    match is_cut_off(scene, own) && !is_cut_off(scene, other) {
-        true => parts.find(|part| is_outside(own, *part)),
-        false => parts.rfind(|part| is_outside(other, *part)),
-    }
-}
-
-/// The only box that is cut off. Of two boxes, both are or neither is.
-pub(super) fn isolated<'a>(scene: &Scene<'a>) -> Option<&'a Site> {
-    let sites = &scene.plan.boxes.as_ref()?.sites;
-    let mut cut_off = sites.iter().filter(|site| is_cut_off(scene, site));
-    cut_off.next().filter(|_| cut_off.next().is_none())
-}
-
-/// The side of a partition that a node shows, if the partition runs through a box.
-pub(super) fn side(scene: &Scene<'_>, pick: &Pick) -> Option<usize> {
-    let Pick::Node(node) = pick else { return None };
-    let sides = &scene.plan.sides;
-    let is_shown = sides.is_split() && scene.plan.boxes.as_ref()?.are_divided(sides);
-    is_shown.then(|| sides.side(*node))
 }
 
 /// Draws the colour of its side behind each tile.

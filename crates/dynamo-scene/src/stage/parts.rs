@@ -1,5 +1,6 @@
 //! What the other folders share: what to show, text, chips and free room.
 
+pub(super) mod box_cuts;
 pub(super) mod chip;
 pub(super) mod footer;
 pub(super) mod quorum;

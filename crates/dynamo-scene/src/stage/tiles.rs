@@ -15,7 +15,6 @@ use dynamo_analysis::requests::trail::Trail;
 use dynamo_core::{ClientId, Endpoint};
 
 use self::tile::Tile;
-use super::board::endpoint;
 use super::parts::footer::Footer;
 use super::parts::quorum::Quorum;
 use super::parts::scene::Scene;
@@ -150,7 +149,7 @@ fn is_free(plan: &Plan, tiles: &[Tile], index: usize, seat: Area, area: &Area) -
         area.corners().map(|it| it.distance(plan.centre)).into_iter().fold(0.0, f64::max);
     let is_placed = match own.is_client() {
         _ if let Some(boxes) = &plan.boxes => {
-            endpoint(&tiles[index]).is_some_and(|endpoint| boxes.lets_tile_grow_to(endpoint, area))
+            own.endpoint().is_some_and(|endpoint| boxes.lets_tile_grow_to(endpoint, area))
         }
         true => area.distance(plan.centre) >= seat.distance(plan.centre).min(plan.band + plan.rim),
         false => {

@@ -10,7 +10,7 @@ use crate::layout::area::Area;
 use crate::layout::regions::side_of;
 use crate::mark::cross;
 use crate::shape::{Item, Point, Shape, place};
-use crate::stage::boxes;
+use crate::stage::parts::box_cuts;
 use crate::stage::parts::scene::Scene;
 
 /// The most blocked links that are drawn.
@@ -61,7 +61,7 @@ pub(in crate::stage) fn barrier(
     if !scene.view.links.cuts.holds_back(from, to) {
         return None;
     }
-    if let Some(part) = boxes::barrier(scene, [from, to], way) {
+    if let Some(part) = box_cuts::barrier(scene, [from, to], way) {
         return Some(part);
     }
     let side = |part: f64| scene.plan.side_at(way.at(part));
@@ -89,7 +89,7 @@ pub(in crate::stage) fn blocked<'a>(
     let reached: Map<_, _> =
         clients.map(|(it, _)| (*it, plan.sides.reached_by(view, *it))).collect();
     view.links.cuts.iter().filter(move |pair| match *pair {
-        (from, to) if boxes::are_separated(scene, from, to) => false,
+        (from, to) if box_cuts::are_separated(scene, from, to) => false,
         (Endpoint::Node(a), Endpoint::Node(b)) => plan.sides.side(a) == plan.sides.side(b),
         (Endpoint::Client(client), Endpoint::Node(node))
         | (Endpoint::Node(node), Endpoint::Client(client)) => {

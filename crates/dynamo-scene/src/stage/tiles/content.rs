@@ -1,6 +1,7 @@
 //! What the tile of a node or client has to say, before it is fitted to its room.
 
 use dynamo_analysis::pick::Pick;
+use dynamo_core::Endpoint;
 use dynamo_explain::phrases::machines::SignKind;
 
 use crate::shape::{Item, Point};
@@ -167,6 +168,15 @@ impl Content {
             zone: None,
             footer: None,
             has_power: false,
+        }
+    }
+
+    /// The node or client that it is about.
+    pub(crate) fn endpoint(&self) -> Option<Endpoint> {
+        match self.pick {
+            Pick::Node(node) => Some(node.into()),
+            Pick::Client(client) => Some(client.into()),
+            _ => None,
         }
     }
 

@@ -26,8 +26,9 @@ use super::content::{Content, Group, Note, State, Style};
 use super::zone;
 use crate::layout::nodes::Form;
 use crate::palette::node_class;
+use crate::stage::parts::box_cuts;
 use crate::stage::parts::scene::Scene;
-use crate::stage::{boxes, ring};
+use crate::stage::ring;
 
 /// The contents of all nodes, given the one that coordinates the shown request.
 pub(in crate::stage) fn contents(
@@ -114,7 +115,7 @@ fn content(scene: &Scene<'_>, node: NodeId, state: &NodeView, is_coordinator: bo
     if is_primary {
         tile.notes.extend(missing_sibling(scene, node, state));
     }
-    let side = boxes::side(scene, &tile.pick);
+    let side = box_cuts::side(scene, &tile.pick);
     tile.notes
         .extend(side.map(|it| Note::new("side", Style::Reach, side_label(it + 1)).optional()));
     tile.notes.extend(tile.zone.clone());
