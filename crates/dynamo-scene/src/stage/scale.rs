@@ -119,7 +119,7 @@ pub(super) fn paint_notes(scene: &Scene<'_>, room: &mut Room<'_>, items: &mut Ve
 fn paint_dot_count(scene: &Scene<'_>, room: &mut Room<'_>, items: &mut Vec<Item>) {
     let emphasis = &scene.plan.emphasis;
     if emphasis.small.first().is_some_and(|node| emphasis.is_dot(*node)) {
-        let text = format!("{} more", emphasis.small.len());
+        let text = format!("{} more in all boxes", emphasis.small.len());
         if let Some(area) = room.take_clear(edges(scene.plan, (width(&text), LINK))) {
             paint_link(scene, MORE_NODES, [&text, "list these nodes"], area, items);
         }
