@@ -1,4 +1,5 @@
-// Splits the browser tests into suites: basics.txt and smoke.txt each list one, and "remaining" has the others.
+// Splits the browser tests into suites: basics.txt and smoke.txt each list one, and "remaining" has all
+// tests but the basics.
 // Tests outside the suite are not registered, so that "skipped" keeps its meaning.
 import { readFileSync } from "node:fs";
 import { basename } from "node:path";
@@ -35,15 +36,16 @@ export async function collect(suite, files) {
       const name = `${prefix} ${claim}`;
       const match = unmatched.find(({ start }) => name.startsWith(start));
       unmatched = unmatched.filter((line) => line !== match);
-      if (suite === "all" || suite === (match?.suite ?? "remaining")) tests.push([name, ...rest]);
+      const isRemaining = suite === "remaining" && match?.suite !== "basics";
+      if (suite === "all" || suite === match?.suite || isRemaining) tests.push([name, ...rest]);
     };
     // The other files may read the release build when they are imported.
     const isListed = awaited().some(({ start }) => start.startsWith(prefix));
     if (isListed || !LISTED.includes(suite)) await import(`./${file}`);
   }
   // Otherwise a renamed test would silently stop running on the development build.
-  const missing = awaited().map(({ start }) => [start, () => {
-    throw new Error(`${suite}.txt selects this, but no test name starts with it.`);
+  const missing = (LISTED.includes(suite) ? awaited() : unmatched).map((line) => [line.start, () => {
+    throw new Error(`${line.suite}.txt selects this, but no test name starts with it.`);
   }]);
   return [...tests, ...missing];
 }

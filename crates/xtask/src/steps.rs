@@ -62,8 +62,11 @@ pub const TEST: &[Step] = &[
     Step { name: "browsers", needs: Some("dist"), run: |_| report::tap(browsers::run()) },
 ];
 
-/// The default test run. `--rest` runs the other steps, and `dev`, which `smoke` needs.
+/// The default test run. `--rest` runs the other steps, apart from those that repeat tests.
 pub const DEFAULT: &[&str] = &["tools", "native", "dev", "basics"];
+
+/// The steps that repeat tests of `basics` and `remaining` on the other build of the page.
+pub const REPEATING: &[&str] = &["smoke", "journeys"];
 
 /// Later steps ask again for what they need, so that each can also run alone.
 fn install() -> Outcome {

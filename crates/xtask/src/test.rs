@@ -11,7 +11,7 @@ use clap::builder::PossibleValuesParser;
 use dynamo_seeds::Sample;
 
 use crate::report::Report;
-use crate::steps::{DEFAULT, LINT, TEST};
+use crate::steps::{DEFAULT, LINT, REPEATING, TEST};
 use crate::{Outcome, progress, shell};
 use schedule::{Lane, phases};
 
@@ -124,11 +124,10 @@ fn choose(mut implied: BTreeSet<&'static str>, options: &Options) -> Chosen {
     }
     if options.rest {
         implied = &names(LINT) | &names(TEST);
-        implied.retain(|name| *name != "journeys" && !DEFAULT.contains(name));
-        implied.insert("dev");
+        implied.retain(|name| !REPEATING.contains(name) && !DEFAULT.contains(name));
     }
     if effort == Effort::Full && (options.rest || implied.contains("basics")) {
-        implied.extend(["slow", "markup", "model", "dask", "dist", "smoke", "journeys"]);
+        implied.extend(["slow", "markup", "model", "dask", "dist", "dev", "smoke", "journeys"]);
     }
     if let Some(first) = steps.iter().position(|step| Some(step.name) == options.from.as_deref()) {
         implied.insert(steps[first].name);
@@ -301,10 +300,8 @@ mod tests {
     fn the_default_run_and_the_rest_cover_every_step_once() {
         let mut both = [steps("").unwrap(), steps("--rest").unwrap()].concat();
         both.sort_by_key(|step| step.name);
-        // `journeys` repeats the tests of `basics`, `smoke` and `remaining`.
-        let mut all: Lane = LINT.iter().chain(TEST).filter(|it| it.name != "journeys").collect();
-        // Each needs the development build, and can run without the other.
-        all.extend(steps("dev").unwrap());
+        let is_new = |step: &&Step| !matches!(step.name, "smoke" | "journeys");
+        let mut all: Lane = LINT.iter().chain(TEST).filter(is_new).collect();
         all.sort_by_key(|step| step.name);
         assert_eq!(names(both), names(all));
     }
@@ -320,8 +317,8 @@ mod tests {
             lanes("--rest --from slow"),
             [
                 ["", ""],
-                ["guide released dask slow markup model", "dist dev browsers"],
-                ["smoke remaining", ""]
+                ["guide released dask slow markup model", "dist browsers"],
+                ["remaining", ""]
             ]
         );
     }

@@ -18,7 +18,7 @@ pub fn smoke() -> Report {
     report::tap(run("smoke", Effort::Usual))
 }
 
-/// The tests that [`basics`] and [`smoke`] leave out, on the release build.
+/// The tests that [`basics`] leaves out, on the release build.
 pub fn remaining() -> Report {
     report::tap(run("remaining", Effort::Usual))
 }
