@@ -18,7 +18,8 @@ pub struct LinkWords {
 impl LinkWords {
     /// The words for the link between two data centres.
     pub fn of(view: &View, one: &DataCentre, other: &DataCentre) -> Self {
-        let (from, to) = (&one.zone, &other.zone);
+        let from = &one.zone;
+        let to = &other.zone;
         if one.is_separated_from(other, &view.links.cuts) {
             let title = format!("{from} and {to} cannot reach each other.");
             return LinkWords { is_cut: true, label: "cut".into(), title };

@@ -35,7 +35,8 @@ pub(super) fn paint(scene: &Scene<'_>, boxes: &Boxes, items: &mut Vec<Item>) {
 }
 
 fn paint_name(scene: &Scene<'_>, site: &Site, id: &str, state: &str, items: &mut Vec<Item>) {
-    let (zone, room) = (site.centre.zone.as_str(), site.name.width - 6.0);
+    let zone = site.centre.zone.as_str();
+    let room = site.name.width - 6.0;
     let font = if text_width(zone, NAME_FONT) <= room { NAME_FONT } else { SMALLEST };
     let name = fitted_name(zone, font, room);
     let at = Point::new(site.name.left() + 5.0, site.name.at.y);

@@ -193,8 +193,10 @@ fn outskirts(sites: &[Site], corridor: Area, size: Size) -> Vec<Area> {
     let between = |left: f64, top: f64, right: f64, bottom: f64| {
         Area::from_corner(left, top, ((right - left).max(0.0), (bottom - top).max(0.0)))
     };
-    let (first, last) = (&sites[0], &sites[sites.len() - 1]);
-    let (left, right) = (MARGIN, size.width - MARGIN);
+    let first = &sites[0];
+    let last = &sites[sites.len() - 1];
+    let left = MARGIN;
+    let right = size.width - MARGIN;
     let name_top = corridor.bottom() - Detail::Number.size().1;
     if last.facing > 0.0 {
         let top = name_top.min(corridor.top() + 0.6 * corridor.height);
@@ -203,7 +205,8 @@ fn outskirts(sites: &[Site], corridor: Area, size: Size) -> Vec<Area> {
     let mut rooms = match sites.len() {
         2 => vec![between(last.frame.right() + 8.0, first.row.top(), right, last.row.bottom())],
         _ => {
-            let (top, bottom) = (last.frame.top() + 2.0, last.frame.bottom() - 1.5 * LABEL.1 - 2.0);
+            let top = last.frame.top() + 2.0;
+            let bottom = last.frame.bottom() - 1.5 * LABEL.1 - 2.0;
             let clear = LINK_INSET + 3.0;
             vec![
                 between(last.frame.right() + 3.0, top, sites[1].frame.right() - clear, bottom),

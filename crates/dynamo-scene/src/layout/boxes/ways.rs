@@ -134,7 +134,8 @@ fn corridor_heights(boxes: &Boxes, offset: f64) -> [f64; 3] {
 
 /// Two curves that leave one point and reach another vertically, with control points at these heights.
 fn upright(from: Point, [first, second]: [f64; 2], to: Point) -> Vec<Point> {
-    let (before, after) = (Point::new(from.x, first), Point::new(to.x, second));
+    let before = Point::new(from.x, first);
+    let after = Point::new(to.x, second);
     vec![from, before, mix(before, after, 0.5), after, to]
 }
 

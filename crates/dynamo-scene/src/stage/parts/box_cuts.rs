@@ -30,7 +30,8 @@ pub(in crate::stage) fn barrier(
 ) -> Option<f64> {
     const STEPS: u8 = 100;
     let boxes = scene.plan.boxes.as_ref().filter(|_| are_separated(scene, from, to))?;
-    let (own, other) = (boxes.site_of(from)?, boxes.site_of(to)?);
+    let own = boxes.site_of(from)?;
+    let other = boxes.site_of(to)?;
     let mut parts = (0..=STEPS).map(|step| f64::from(step) / f64::from(STEPS));
     let is_outside = |site: &Site, part: f64| site.frame.distance(way.at(part)) >= BARRIER;
     match is_cut_off(scene, own) && !is_cut_off(scene, other) {

@@ -21,7 +21,8 @@ pub(super) fn note(scene: &Scene<'_>, node: NodeId) -> Option<Note> {
     let mut note = Note::new(ZONE, Style::Zone, name).titled(name.into()).optional();
     // Zone names are ASCII.
     for length in (1..name.len()).rev() {
-        let (start, end) = (&name[..length], &name[name.len() - length..]);
+        let start = &name[..length];
+        let end = &name[name.len() - length..];
         if !others.iter().any(|other| other.starts_with(start)) {
             note = note.or(format!("{start}…"));
         } else if !others.iter().any(|other| other.ends_with(end)) {
