@@ -57,7 +57,7 @@ const GENERAL = {
   run: "A shared run",
   md: "A shared lesson",
   practice: "A set of practice problems",
-  tune: "Laboratory",
+  tune: "Choose N, R and W",
   term: "A term from the glossary",
   free: "Free play",
   "page=lessons": "Lessons",

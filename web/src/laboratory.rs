@@ -1,14 +1,13 @@
-//! The laboratory. It opens with "Choose N, R and W". Every other question draws a chart that grows
-//! while the runs execute, and whose points open a run.
+//! The laboratory. Each question draws a chart that grows while the runs execute, and whose points
+//! open a run.
 
 mod chart;
 mod export;
 mod needs;
 mod numbers;
 mod open;
-mod phase;
+pub(crate) mod phase;
 pub(crate) mod runner;
-mod tune;
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -41,7 +40,6 @@ use needs::missing_request;
 use numbers::{numbers, published};
 use phase::Phase;
 use runner::use_runner;
-use tune::Tune;
 
 const ABOUT: &str = "Each experiment repeats a simulation with many random seeds. Select a data \
     point to open one of its runs.";
@@ -52,8 +50,6 @@ const SEEDS: u64 = 200;
 const ENOUGH_SEEDS: u64 = 30;
 /// The choice that asks about the shown run.
 const THIS_RUN: &str = "this-run";
-/// The choice "Choose N, R and W".
-const TUNE: &str = "tune";
 /// What varies until the user types something else.
 const VARY_R: &str = "r=1..3";
 
@@ -76,7 +72,7 @@ const DRAWN: [(&str, &str, Shows); 12] = [
 /// What is asked.
 #[derive(Clone, PartialEq)]
 struct Form {
-    /// The name of a question, [`TUNE`] or [`THIS_RUN`].
+    /// The name of a question, or [`THIS_RUN`].
     question: String,
     /// Whether a built-in question is asked about the current cluster.
     own_cluster: bool,
@@ -112,7 +108,7 @@ enum Seen {
 #[component]
 pub(crate) fn Laboratory(props: &PanelProps) -> Html {
     let form = use_state_eq(|| Form {
-        question: TUNE.into(),
+        question: QUESTIONS[0].name.into(),
         own_cluster: false,
         vary: VARY_R.into(),
         drawn: DRAWN[1].0.into(),
@@ -142,8 +138,7 @@ pub(crate) fn Laboratory(props: &PanelProps) -> Html {
         ((*form).clone(), Form { own_cluster: !form.own_cluster, ..(*form).clone() });
     let choose = ask.reform(move |question| Form { question, ..now.clone() });
     let titles = QUESTIONS.iter().map(|question| (question.name, question.title()));
-    let of = [(TUNE, "Choose N, R and W")].into_iter().chain(titles);
-    let of = of.chain([(THIS_RUN, "Experiment on the current run")]).collect::<Vec<_>>();
+    let of = titles.chain([(THIS_RUN, "Experiment on the current run")]).collect::<Vec<_>>();
     // Fitting a question to a cluster is too slow for every event of a playing run.
     let Shown { run, view, .. } = &props.shown;
     let inputs = ((*form).clone(), run.clone(), view.settings.clone(), view.age);
@@ -175,34 +170,30 @@ pub(crate) fn Laboratory(props: &PanelProps) -> Html {
         (Seen::Stopped, Some((study, seeds))) => Phase::Stopped(study, *seeds),
         _ => Phase::Ready,
     };
-    let is_tuning = form.question == TUNE;
     html! {
         <div class="form laboratory">
             { field.around(html! {
-                <Choice id="lab-question" {of} now={form.question.clone()} on_choose={choose.clone()} />
+                <Choice id="lab-question" {of} now={form.question.clone()} on_choose={choose} />
             }) }
-            <Tune shown={props.shown.clone()} is_shown={is_tuning} on_link={choose.reform(|()| TUNE.into())} />
-            <form class="form" hidden={is_tuning} onsubmit={on_submit(press)}>
-                if !is_tuning {
-                    if question(&form.question).is_some_and(LabQuestion::fits_any_cluster) {
-                        { switch(USE_CLUSTER, form.own_cluster, ask.reform(move |_| toggled.clone())) }
-                    }
-                    if let Ok((script, axes)) = asked {
-                        // What is still being typed does not vary yet.
-                        { tag::hint(cluster(script, &read(axes).unwrap_or_default())) }
-                    }
-                    if form.question == THIS_RUN {
-                        { own(&form, error, missing) }
-                    } else if let Some(error) = error {
-                        <p class="error" role="alert">{ error }</p>
-                    }
-                    <div class="actions" hidden={missing.is_some() && now != Seen::Going}>{ phase.button("Run experiment") }{ phase.progress("") }</div>
+            <form class="form" onsubmit={on_submit(press)}>
+                if question(&form.question).is_some_and(LabQuestion::fits_any_cluster) {
+                    { switch(USE_CLUSTER, form.own_cluster, ask.reform(move |_| toggled.clone())) }
                 }
+                if let Ok((script, axes)) = asked {
+                    // What is still being typed does not vary yet.
+                    { tag::hint(cluster(script, &read(axes).unwrap_or_default())) }
+                }
+                if form.question == THIS_RUN {
+                    { own(&form, error, missing) }
+                } else if let Some(error) = error {
+                    <p class="error" role="alert">{ error }</p>
+                }
+                <div class="actions" hidden={missing.is_some() && now != Seen::Going}>{ phase.button("Run experiment") }{ phase.progress("") }</div>
             </form>
-            <div class="lab-results" hidden={is_tuning} ref={room}>
+            <div class="lab-results" ref={room}>
                 if let Some(running) = &*running.borrow() {
                     { results(running, shows(&form), &frame) }
-                } else if !is_tuning {
+                } else {
                     { tag::hint(ABOUT) }
                 }
             </div>

@@ -7,7 +7,7 @@
 //! | `page` | layout, header, keyboard |
 //! | `lesson` | a lesson's text, exercises, practice and slides |
 //! | `request`, `tour` | the request form with its result; the tour's card |
-//! | `risks` | "What can go wrong?" |
+//! | `advice`, `risks` | "Choose N, R and W"; "What can go wrong?" |
 //! | `cluster`, `explanation` | the controls of each mode, the quorum and what to break; "Why?" |
 //! | `totals` | the figures of traffic |
 //! | `checks`, `comparison`, `editor`, `faults`, `inspector`, `laboratory`, `log`, `merge`, `settings`, `share`, `status` | one feature each |
@@ -60,6 +60,7 @@
 #![deny(unreachable_pub)]
 
 mod adapters;
+mod advice;
 mod checks;
 mod cluster;
 mod comparison;

@@ -61,16 +61,15 @@ pub(crate) fn Risks(PanelProps { shown }: &PanelProps) -> Html {
 fn answers(shown: &Shown, dispatch: &Dispatch, last: &Rc<RefCell<Last>>) -> Html {
     let undoable = last.borrow().as_ref().filter(|it| it.1.is_same_run(&shown.run)).map(|it| it.0);
     let answers = Answers::of(&shown.run.get().script().setup, &shown.view);
-    let link = |tool: Tool, name: &'static str| {
-        let onclick = dispatch.callback::<MouseEvent>(Select::Tool(Some(tool)));
-        tag::button("link", name, onclick)
+    let link = |target: Select, name: &'static str| {
+        tag::button("link", name, dispatch.callback::<MouseEvent>(target))
     };
     let Some(answers) = answers else {
         return html! {
             <>
                 { quorum_controls(dispatch, &shown.in_turn()) }
-                <p>{ "With zones or required primaries, the answers depend on which nodes fail. The laboratory measures this cluster under each failure." }</p>
-                <p>{ link(Tool::Laboratory, "Open this cluster in the laboratory") }</p>
+                <p>{ "With zones or required primaries, the answers depend on which nodes fail. “Choose N, R and W” measures this cluster under each fault." }</p>
+                <p>{ link(Select::AdviceOnCluster, "Choose N, R and W for this cluster") }</p>
             </>
         };
     };
@@ -105,7 +104,7 @@ fn answers(shown: &Shown, dispatch: &Dispatch, last: &Rc<RefCell<Last>>) -> Html
                 if !parts.is_empty() {
                     { for parts }
                 } else {
-                    <p class="risk-assumption">{ "Not covered with these settings. " }{ link(Tool::Laboratory, "Measure it in the laboratory") }</p>
+                    <p class="risk-assumption">{ "Not covered with these settings. " }{ link(Select::Tool(Some(Tool::Laboratory)), "Measure it in the laboratory") }</p>
                 }
             </li>
         }
@@ -115,7 +114,7 @@ fn answers(shown: &Shown, dispatch: &Dispatch, last: &Rc<RefCell<Last>>) -> Html
             { quorum_controls(dispatch, &shown.in_turn()) }
             { quorums::drawing(shown, true) }
             <ul class="plain">{ for Risk::QUESTIONS.map(card) }</ul>
-            <p>{ link(Tool::Laboratory, "Which N, R and W should I choose?") }</p>
+            <p>{ link(Select::AdviceOnCluster, "Which N, R and W should I choose?") }</p>
         </>
     }
 }

@@ -1,5 +1,6 @@
 //! The dialog for giving a run to others: a presentation, a link, a line of HTML for another page, a file.
 
+mod advice;
 mod builder;
 mod choices;
 mod copy;
@@ -32,6 +33,7 @@ use crate::parts::withheld::is_withheld;
 use crate::platform::manual;
 use crate::platform::release::use_site;
 use crate::state::store::{Dispatch, use_dispatch};
+pub(crate) use advice::ShareAdvice;
 use builder::Builder;
 use link::use_link;
 use pictures::Pictures;
@@ -150,4 +152,5 @@ fn note_sharing(has_link: bool, dispatch: &Dispatch) -> Callback<Event> {
 
 const LINK: &str = "share-link";
 const NEW_LINK: &str = "Your edits have made a new link. If students have an earlier one, it still opens the lesson as it was, and their results do not carry over.";
-const BEHIND_THE_LABORATORY: &str = "This shares your run, not the Laboratory. To share advice on N, R and W, choose Copy link below its form.";
+const BEHIND_THE_LABORATORY: &str =
+    "This shares your run, not the Laboratory. To share a chart, download it there.";

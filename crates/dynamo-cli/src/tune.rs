@@ -1,4 +1,4 @@
-//! `dynamo tune`: the laboratory's "Choose N, R and W" in a terminal.
+//! `dynamo tune`: the page's "Choose N, R and W" in a terminal.
 
 mod report;
 
@@ -61,6 +61,17 @@ pub struct Arguments {
     /// The share of requests that are reads, such as 90% or 0.9 [default: 50%]
     #[arg(long, value_name = "SHARE", value_parser = percent)]
     reads: Option<String>,
+    /// The requests per second of all clients together [default: 200, or fewer with slow disks or
+    /// a slow network]
+    #[arg(long, value_name = "COUNT")]
+    rate: Option<String>,
+    /// The number of keys that they are spread over [default: 100]
+    #[arg(long, value_name = "COUNT")]
+    keys: Option<String>,
+    /// How long a client waits for a response [default: 60s for Dynamo and Riak, 2s for Cassandra
+    /// and ScyllaDB]
+    #[arg(long, value_name = "TIME")]
+    timeout: Option<String>,
     /// none, one-down, two-down, partition or data-centre-lost [default: none]
     #[arg(long, value_name = "SCENARIO")]
     failure: Option<String>,
@@ -75,11 +86,11 @@ pub struct Arguments {
     #[arg(long, value_name = "N/R/W")]
     candidate: Vec<String>,
     /// Runs for each row [default: enough for the percentile, if reads and writes are each at least 5%]
-    #[arg(long, value_name = "COUNT", value_parser = clap::value_parser!(u64).range(1..=1_000_000))]
-    runs: Option<u64>,
-    /// The seed of the first run
-    #[arg(long, value_name = "SEED", default_value_t = 0)]
-    seed: u32,
+    #[arg(long, value_name = "COUNT")]
+    runs: Option<String>,
+    /// The seed of the first run [default: 0]
+    #[arg(long, value_name = "SEED")]
+    seed: Option<String>,
     /// Also print the table of all configurations
     #[arg(long)]
     all: bool,
@@ -107,6 +118,9 @@ impl Arguments {
             (TuneInput::Median, &self.p50),
             (TuneInput::P99, &self.p99),
             (TuneInput::Reads, &self.reads),
+            (TuneInput::Rate, &self.rate),
+            (TuneInput::Keys, &self.keys),
+            (TuneInput::Timeout, &self.timeout),
             (TuneInput::Failure, &self.failure),
             (TuneInput::Target, &self.target),
             (TuneInput::Percentile, &self.percentile),
@@ -116,6 +130,8 @@ impl Arguments {
             (TuneInput::MeasuredAt, &self.measured_at),
             (TuneInput::WriteMedian, &self.write_p50),
             (TuneInput::WriteP99, &self.write_p99),
+            (TuneInput::Runs, &self.runs),
+            (TuneInput::Seed, &self.seed),
         ];
         let given = options.iter().filter_map(|(input, text)| Some((*input, text.as_deref()?)));
         let candidates = self.candidate.iter().map(|text| (TuneInput::Candidates, text.as_str()));
@@ -127,9 +143,7 @@ impl Arguments {
 pub fn tune(arguments: &Arguments) -> Outcome<Verdict> {
     let mut tuning = Tuning::new(arguments.inputs()?);
     output::check(&[&arguments.csv], &[])?;
-    (tuning.runs, tuning.first_seed) =
-        (arguments.runs.unwrap_or(tuning.runs), arguments.seed.into());
-    let depth = if arguments.all || arguments.csv.is_some() { Depth::All } else { Depth::Grid };
+    let depth = if arguments.all || arguments.csv.is_some() { Depth::All } else { Depth::Table };
     while let Some((study, seeds)) = tuning.next(depth) {
         tuning.add(&run(study, seeds)?);
     }

@@ -24,7 +24,7 @@ pub struct Geography {
 impl Geography {
     /// The name of the data centre of the node or the client with this number. They are dealt out in
     /// turn, so that on an evenly spaced ring all nodes store equal shares of the keys.
-    fn name_of(&self, number: u16) -> &str {
+    pub(crate) fn name_of(&self, number: u16) -> &str {
         &self.names[usize::from(number - 1) % self.names.len()]
     }
 

@@ -13,7 +13,7 @@ use crate::histogram::{Histogram, SampleRun};
 use crate::measure::{Measure, Sample, measure};
 
 /// The runs of one cell.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CellResult {
     /// The values that tell it from others.
     pub cell: Vec<(String, String)>,

@@ -6,7 +6,7 @@ use dynamo_sim::randomness::Seed;
 use dynamo_sim::world::{Progress, World};
 
 use crate::experiment::Experiment;
-use crate::measure::{Meter, Scope, Sides};
+use crate::measure::{GroupSamples, Meter, Scope};
 use crate::result::{CellResult, none_played};
 
 pub use batch::Batch;
@@ -21,8 +21,8 @@ pub struct Sweep {
     results: Vec<CellResult>,
     /// One for each cell, or none if all requests count.
     scopes: Vec<Scope>,
-    /// Two for each scope.
-    sides: Vec<CellResult>,
+    /// The results of each cell's groups of clients.
+    groups: Vec<Vec<CellResult>>,
     seed: u64,
     cell: usize,
     play: Option<Box<Play>>,
@@ -41,14 +41,14 @@ impl Sweep {
     }
 
     pub(crate) fn within(experiment: Experiment, scopes: Vec<Scope>, seed: u64) -> Self {
-        let (results, sides) = (none_played(&experiment), blank_sides(&scopes));
-        Sweep { experiment, results, scopes, sides, seed, cell: 0, play: None }
+        let results = none_played(&experiment);
+        let groups = (0..results.len()).map(|cell| blank_groups(&scopes, cell)).collect();
+        Sweep { experiment, results, scopes, groups, seed, cell: 0, play: None }
     }
 
-    /// The results of a cell for the isolated clients and for the others, if any are isolated.
-    pub(crate) fn sides(&self, cell: usize) -> &[CellResult] {
-        let has_sides = scope(&self.scopes, cell).isolated != 0;
-        self.sides.chunks(2).nth(cell).filter(|_| has_sides).unwrap_or_default()
+    /// The results of a cell for each group of its scope.
+    pub(crate) fn groups(&self, cell: usize) -> &[CellResult] {
+        &self.groups[cell]
     }
 
     /// What is known so far.
@@ -76,10 +76,10 @@ impl Sweep {
             while left > 0 {
                 left -= 1;
                 if play.world.step(play.meter.limit(), &mut play.meter) != Progress::Stepped {
-                    let play = self.play.take().map(|play| play.meter.finish_sides(&play.world));
-                    let (samples, sides) = play.unwrap_or_default();
+                    let play = self.play.take().map(|play| play.meter.finish_groups(&play.world));
+                    let (samples, by_group) = play.unwrap_or_default();
                     self.results[self.cell].add_run(seed, &samples);
-                    add_sides(&mut self.sides, self.cell, seed, &sides);
+                    add_to_groups(&mut self.groups[self.cell], seed, &by_group);
                     self.cell += 1;
                     if self.cell == self.experiment.cells.len() {
                         (self.cell, self.seed) = (0, seed + 1);
@@ -92,16 +92,15 @@ impl Sweep {
 }
 
 fn scope(scopes: &[Scope], cell: usize) -> Scope {
-    scopes.get(cell).copied().unwrap_or_default()
+    scopes.get(cell).cloned().unwrap_or_default()
 }
 
-fn blank_sides(scopes: &[Scope]) -> Vec<CellResult> {
-    let (cell, run, seeds, measures) = Default::default();
-    vec![CellResult { cell, run, seeds, measures }; 2 * scopes.len()]
+fn blank_groups(scopes: &[Scope], cell: usize) -> Vec<CellResult> {
+    vec![CellResult::default(); scopes.get(cell).map_or(0, |scope| scope.groups.len())]
 }
 
-fn add_sides(results: &mut [CellResult], cell: usize, seed: u64, sides: &Sides) {
-    for (result, samples) in results.iter_mut().skip(2 * cell).zip(sides) {
+fn add_to_groups(groups: &mut [CellResult], seed: u64, by_group: &GroupSamples) {
+    for (result, samples) in groups.iter_mut().zip(by_group) {
         result.add_run(seed, samples);
     }
 }

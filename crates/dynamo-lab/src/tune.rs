@@ -4,43 +4,49 @@
 //! Simulation measures latency and rates, in stages:
 //!
 //! ```text
-//! Inputs -> Tuning::next -> Study -> Tuning::add -> ... -> Advice, Grid, Rows
+//! Inputs -> Tuning::next -> Study -> Tuning::add -> ... -> Advice, Table, Rows
 //! ```
 
 mod advice;
 mod candidates;
 mod choice;
 mod configuration;
+mod current_cluster;
+mod faults;
 mod figures;
 mod fit;
-mod grid;
 mod guarantees;
 mod inputs;
+mod latencies;
 mod measured;
+mod method;
 mod parse;
+mod scenario;
 mod systems;
-mod traffic;
+mod table;
+mod tokens;
+mod trial_script;
 mod weaknesses;
-
-use dynamo_sim::Script;
+mod workload;
 
 use crate::experiment::{Cell, Experiment};
 use crate::histogram::{SampleRun, samples_needed};
 use crate::result::CellResult;
 use crate::study::Sweep;
-use fit::Timing;
-use traffic::Traffic;
+use trial_script::Schedule;
 
 pub use advice::{Advice, Pick};
 pub use choice::{Rating, Role};
 pub use configuration::Configuration;
+pub(crate) use current_cluster::quantiles;
+pub use faults::NamedFault;
 pub use figures::{Figure, Figures};
-pub use grid::{CellOutcome, Tone};
 pub use guarantees::Requirement;
 use guarantees::Requirements;
-pub(crate) use inputs::quantiles;
-pub use inputs::{Inputs, Scenario, System, TuneInput};
+pub use inputs::{Inputs, System, TuneInput};
 pub(crate) use parse::time_between;
+pub use scenario::Scenario;
+pub use table::{Aspect, Counts, Heading, Sample, Statement, Table, TableCell, TableRow, Tone};
 
 /// The smallest share of reads or of writes for which the default runs give enough samples.
 const RAREST: f64 = 0.05;
@@ -50,22 +56,24 @@ const RAREST: f64 = 0.05;
 pub enum Depth {
     /// The recommendation and its alternatives.
     Advice,
-    /// The recommendation and its alternatives, each under every failure.
+    /// The recommendation and its alternatives, each under every fault.
     #[default]
-    Grid,
+    Table,
     /// A full trial of every configuration.
     All,
 }
 
-/// The runs of one configuration under one failure.
+/// The runs of one configuration under one fault.
 #[derive(Clone, Debug)]
 pub struct Trial {
     row: usize,
-    scenario: Scenario,
+    fault: NamedFault,
     /// Whether it is sized for the target percentile, or only for rates and p99.
     is_full: bool,
     /// The script and its measurements.
     pub result: CellResult,
+    /// The measurements of each of the fault's groups of clients.
+    groups: Vec<CellResult>,
     /// What all clients experienced.
     pub figures: Figures,
     /// What the clients on each side of a partition or a lost data centre experienced, with the
@@ -82,6 +90,8 @@ pub struct AdviceRow<'a> {
     pub configuration: Configuration,
     /// Its measurements.
     pub trial: &'a Trial,
+    /// The index of that trial in [`Tuning::trials`].
+    pub trial_index: usize,
     /// How it compares with the target and the other rows.
     pub verdict: Rating,
     /// The requirements that it does not meet.
@@ -96,36 +106,28 @@ pub struct AdviceRow<'a> {
 #[derive(Clone, Debug)]
 pub struct Tuning {
     inputs: Inputs,
-    timing: Timing,
-    /// The Laboratory's own configurations, and then the user's candidates.
+    schedule: Schedule,
+    /// The built-in configurations, and then the user's candidates.
     rows: Vec<Configuration>,
-    /// How many rows are the Laboratory's own. Only those can be advised.
+    /// How many rows are built in. Only those can be advised.
     built_in_rows: usize,
-    /// The runs of a full trial.
-    pub runs: u64,
-    /// The seed of the first run of each trial.
-    pub first_seed: u64,
     trials: Vec<Trial>,
-    /// The rows and scenarios of the study that is running, and whether its trials are full.
-    stage: (Vec<(usize, Scenario)>, bool),
+    /// The rows and faults of the study that is running, and whether its trials are full.
+    stage: (Vec<(usize, NamedFault)>, bool),
 }
 
 impl Tuning {
     /// Fits the model to the inputs. Nothing is simulated yet.
     pub fn new(inputs: Inputs) -> Tuning {
-        let timing = Timing::of(&inputs);
+        let schedule = Schedule::of(&inputs);
         let mut rows = configuration::sensible(&inputs);
         let built_in_rows = rows.len();
         rows.extend(inputs.candidates());
-        let runs = Traffic::new(&inputs, timing, inputs.scenario)
-            .runs(samples_needed(inputs.percentile).max(2_000), RAREST);
         Tuning {
             inputs,
-            timing,
+            schedule,
             rows,
             built_in_rows,
-            runs,
-            first_seed: 0,
             trials: Vec::new(),
             stage: (Vec::new(), false),
         }
@@ -141,37 +143,52 @@ impl Tuning {
         &self.trials
     }
 
+    /// The runs of a full trial.
+    pub fn runs(&self) -> u64 {
+        self.inputs.runs.map_or_else(|| self.default_runs(), u64::from)
+    }
+
+    fn default_runs(&self) -> u64 {
+        self.inputs.runs_for(samples_needed(self.inputs.percentile).max(2_000), RAREST)
+    }
+
+    /// The runs of any other trial. They grow with the full ones, so that more runs narrow the
+    /// interval of every cell.
+    fn short_runs(&self) -> u64 {
+        // Under the chosen failure, half of the requests of some rows fail.
+        let samples = samples_needed(990) * (1 + u64::from(self.inputs.scenario != Scenario::None));
+        let usual = self.inputs.runs_for(samples, RAREST);
+        (usual * self.runs() / self.default_runs()).max(usual).min(self.runs())
+    }
+
     /// The runs that give enough reads and writes for the target percentile, however rare one is.
     pub fn runs_needed(&self) -> u64 {
-        self.traffic(self.inputs.scenario).runs(samples_needed(self.inputs.percentile), 0.0)
+        self.inputs.runs_for(samples_needed(self.inputs.percentile), 0.0)
     }
 
-    /// What is simulated, in a few sentences.
-    pub fn description(&self) -> String {
-        self.traffic(self.inputs.scenario).description()
+    /// The index of the most precise trial of a row under a fault.
+    fn trial_index(&self, row: usize, fault: NamedFault) -> Option<usize> {
+        self.trials.iter().rposition(|trial| trial.row == row && trial.fault == fault)
     }
 
-    fn traffic(&self, scenario: Scenario) -> Traffic<'_> {
-        Traffic::new(&self.inputs, self.timing, scenario)
-    }
-
-    /// The most precise trial of a row under a failure.
-    fn trial(&self, row: usize, scenario: Scenario) -> Option<&Trial> {
-        self.trials.iter().rfind(|it| (it.row, it.scenario) == (row, scenario))
+    /// The most precise trial of a row under the chosen failure.
+    fn deciding_trial(&self, row: usize) -> Option<&Trial> {
+        let fault = self.inputs.deciding_fault(self.rows[row]);
+        self.trial_index(row, fault).map(|index| &self.trials[index])
     }
 
     fn has_full_trial(&self, row: usize) -> bool {
-        self.trial(row, self.inputs.scenario).is_some_and(|it| it.is_full)
+        self.deciding_trial(row).is_some_and(|trial| trial.is_full)
     }
 
     /// The trials that are needed next, and whether they are full ones.
-    fn missing(&self, depth: Depth) -> (Vec<(usize, Scenario)>, bool) {
-        let chosen = self.inputs.scenario;
+    fn missing(&self, depth: Depth) -> (Vec<(usize, NamedFault)>, bool) {
         let picks = self.picks();
         let is_picked = |row| picks.iter().any(|it| it.0 == row);
         let lacks_full_trial = |row| !self.has_full_trial(row);
         let under_chosen = |rows: std::ops::Range<usize>, is_needed: &dyn Fn(usize) -> bool| {
-            Vec::from_iter(rows.filter(|row| is_needed(*row)).map(|row| (row, chosen)))
+            let with_fault = |row| (row, self.inputs.deciding_fault(self.rows[row]));
+            Vec::from_iter(rows.filter(|row| is_needed(*row)).map(with_fault))
         };
 
         let undecided =
@@ -179,7 +196,7 @@ impl Tuning {
         if !undecided.is_empty() {
             // After a miss, a short trial of all rows finds the ones that are worth a full trial.
             let short =
-                under_chosen(0..self.built_in_rows, &|row| self.trial(row, chosen).is_none());
+                under_chosen(0..self.built_in_rows, &|row| self.deciding_trial(row).is_none());
             let screens =
                 short.len() > undecided.len() && self.misses_target(self.leader_by_arithmetic());
             return if screens { (short, false) } else { (undecided, true) };
@@ -194,75 +211,90 @@ impl Tuning {
             return (full, true);
         }
 
-        let mut grid = Vec::new();
+        let mut cells = Vec::new();
         for row in (0..self.rows.len()).filter(|row| is_picked(*row) || candidates.contains(row)) {
-            for scenario in self.inputs.failures().filter(|it| self.trial(row, *it).is_none()) {
-                grid.push((row, scenario));
-            }
+            let faults =
+                self.inputs.faults().filter(|fault| self.trial_index(row, *fault).is_none());
+            cells.extend(faults.map(|fault| (row, fault)));
         }
-        (grid, false)
+        (cells, false)
+    }
+
+    /// Whether every cell of the table has been simulated.
+    pub fn has_whole_table(&self) -> bool {
+        self.missing(Depth::Table).0.is_empty()
     }
 
     /// The next study and the seed up to which to run it, unless this depth has been reached.
     pub fn next(&mut self, depth: Depth) -> Option<(Sweep, u64)> {
         self.stage = self.missing(depth);
-        let (mut cells, mut scopes) = (Vec::new(), Vec::new());
-        for &(row, scenario) in &self.stage.0 {
-            let (traffic, configuration) = (self.traffic(scenario), self.rows[row]);
-            let script: Script = traffic.script(configuration).parse().expect("a valid script");
+        let (trials, are_full) = &self.stage;
+        let mut cells = Vec::new();
+        let mut scopes = Vec::new();
+        for &(row, fault) in trials {
+            let configuration = self.rows[row];
+            let script = self.schedule.script(&self.inputs, configuration, fault);
             cells.push(Cell { values: configuration.values(), script });
-            scopes.push(traffic.scope());
+            scopes.push(self.schedule.scope(&self.inputs, fault));
         }
-        // Under the chosen failure, half of the requests of some rows fail.
-        let samples = samples_needed(990) * (1 + u64::from(self.inputs.scenario != Scenario::None));
-        let short = self.traffic(Scenario::None).runs(samples, RAREST);
-        let runs = if self.stage.1 { self.runs } else { short.min(self.runs) };
+        let runs = if *are_full { self.runs() } else { self.short_runs() };
+        let first_seed = self.inputs.first_seed.into();
         let experiment = Experiment { cells, left_out: Vec::new() };
-        (!scopes.is_empty())
-            .then(|| (Sweep::within(experiment, scopes, self.first_seed), self.first_seed + runs))
+        (!trials.is_empty())
+            .then(|| (Sweep::within(experiment, scopes, first_seed), first_seed + runs))
     }
 
     /// Adds the finished study that [`Tuning::next`] returned last.
     pub fn add(&mut self, study: &Sweep) {
         let (stage, is_full) = std::mem::take(&mut self.stage);
-        for (cell, ((row, scenario), result)) in stage.into_iter().zip(study.results()).enumerate()
-        {
+        for (cell, ((row, fault), result)) in stage.into_iter().zip(study.results()).enumerate() {
             let inputs = &self.inputs;
-            let names = scenario.sides(inputs.data_centres);
-            let sides = study.sides(cell).iter().map(|side| Figures::of(side, inputs));
+            let groups = study.groups(cell);
             self.trials.push(Trial {
                 row,
-                scenario,
+                fault,
                 is_full,
                 result: result.clone(),
+                groups: groups.to_vec(),
                 figures: Figures::of(result, inputs),
-                sides: names.into_iter().zip(sides).collect(),
+                sides: figures::of_sides(fault, groups, inputs),
                 example: figures::example(result, inputs.short_percentile()),
             });
         }
     }
 
-    /// The configurations that have been simulated under the chosen failure.
+    /// The configurations that have been simulated under the chosen failure, each once.
     pub fn rows(&self) -> Vec<AdviceRow<'_>> {
-        let picks = self.picks();
-        let row = |(row, &configuration): (usize, &Configuration)| {
-            let trial = self.trial(row, self.inputs.scenario)?;
-            let (pick, unmet) = (picks.iter().position(|it| it.0 == row), self.unmet(row));
-            let role = pick.map(|it| picks[it].1);
-            let remark = match role {
+        let mut shown = self.picks();
+        let picks = shown.len();
+        shown.extend(self.candidate_rows(&shown).into_iter().map(|row| (row, Role::Candidate)));
+        let built_in = &self.rows[..self.built_in_rows];
+        let further =
+            self.inputs.candidates.iter().filter(|candidate| !built_in.contains(candidate));
+
+        let advice_row = |&configuration: &Configuration| {
+            // A candidate that equals a built-in row is listed with the trial that its column shows.
+            let column = shown.iter().position(|(row, _)| self.rows[*row] == configuration);
+            let row = match column {
+                Some(column) => shown[column].0,
+                None => built_in.iter().position(|other| *other == configuration)?,
+            };
+            let trial_index = self.trial_index(row, self.inputs.deciding_fault(configuration))?;
+            let trial = &self.trials[trial_index];
+            let unmet = self.unmet(row);
+            let role = column.filter(|column| *column < picks).map(|column| shown[column].1);
+            let mut remark = match role {
                 Some(role) => role.title().to_string(),
                 None if !configuration.is_advisable(&self.inputs) => advice::DISJOINT.to_string(),
                 None => advice::shortfall(unmet),
             };
-            let rank = pick.map_or(3 + u64::from(unmet.0), |it| it as u64);
+            if self.inputs.candidates.contains(&configuration) {
+                remark = format!("{}: {}", Role::Candidate.title(), remark.to_lowercase());
+            }
+            let rank = column.unwrap_or(shown.len() + usize::from(unmet.0)) as u64;
             let verdict = self.verdict(trial, role);
-            Some(AdviceRow { configuration, trial, verdict, unmet, remark, rank })
+            Some(AdviceRow { configuration, trial, trial_index, verdict, unmet, remark, rank })
         };
-        let own = &self.rows[..self.built_in_rows];
-        let is_listed = |(row, configuration): &(usize, &Configuration)| {
-            *row < own.len()
-                || self.inputs.candidates.contains(configuration) && !own.contains(configuration)
-        };
-        self.rows.iter().enumerate().filter(is_listed).filter_map(row).collect()
+        built_in.iter().chain(further).filter_map(advice_row).collect()
     }
 }

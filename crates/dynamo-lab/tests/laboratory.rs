@@ -2,14 +2,16 @@
 
 #[path = "laboratory/advice.rs"]
 mod advice;
+#[path = "laboratory/arithmetic.rs"]
+mod arithmetic;
 #[path = "laboratory/candidates.rs"]
 mod candidates;
 #[path = "laboratory/distances.rs"]
 mod distances;
-#[path = "laboratory/grid.rs"]
-mod grid;
 #[path = "laboratory/systems.rs"]
 mod systems;
+#[path = "laboratory/table.rs"]
+mod table;
 #[path = "laboratory/tune.rs"]
 mod tune;
 

@@ -58,7 +58,7 @@ use parts::chip::Texts;
 use parts::room::{Room, Taken};
 use parts::scene::Scene;
 
-pub use crate::text::{fitted, text_width};
+pub use crate::text::{fitted, text_width, wrapped_lines};
 pub use gestures::knife::{Knife, knife};
 pub use gestures::lasso::{Lasso, NoCut, Stops, cut_off, lasso, marks};
 pub use messages::crowd::{in_crowd, is_crowd};

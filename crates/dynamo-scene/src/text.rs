@@ -69,6 +69,19 @@ pub(crate) fn wrapped(text: &str, size: f64, width: f64) -> Option<(&str, &str)>
     Some((text, ""))
 }
 
+/// A text as lines that fit a width. A word that is wider has a line of its own.
+pub fn wrapped_lines(text: &str, size: f64, width: f64) -> Vec<&str> {
+    let mut lines = Vec::new();
+    let mut rest = text;
+    while !rest.is_empty() {
+        let broken = wrapped(rest, size, width).filter(|(line, _)| !line.is_empty());
+        let (line, after) = broken.or_else(|| rest.split_once(' ')).unwrap_or((rest, ""));
+        lines.push(line);
+        rest = after;
+    }
+    lines
+}
+
 /// Chinese and Japanese, whose characters begin at U+2E80, break anywhere.
 fn is_in_word(c: char) -> bool {
     c < '\u{2e80}' && c.is_alphanumeric()

@@ -38,6 +38,7 @@ pub fn opening(route: Route, new_seed: fn() -> u32) -> Option<Action> {
     Some(match route {
         Route::Free => return None,
         Route::Page(tool) => Action::Select(Select::Tool(Some(tool))),
+        Route::Advice(page) => Action::Select(Select::Advice(page)),
         Route::Chapter(chapter) => Action::Touring(Touring::Chapter(chapter)),
         Route::Example(_, link) => Action::Navigate(Navigate::OpenLink(link?)),
         Route::Run(link) => Action::Navigate(Navigate::OpenLink(link)),

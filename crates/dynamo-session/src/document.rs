@@ -2,6 +2,7 @@
 //! [`Document::apply`] is the only way to change its script, so the runs always match the tree.
 
 pub mod activity;
+pub mod advice_page;
 mod branching;
 mod comparison;
 mod difference;

@@ -33,6 +33,7 @@ use merge_table::MergeTable;
 use panel::Inspection;
 pub use panel::Panel;
 
+use crate::document::advice_page::AdvicePage;
 use crate::document::replay::OpenReplay;
 use crate::selection::Selection;
 use crate::tool::Tool;
@@ -45,6 +46,8 @@ pub struct Overlays {
     /// Whether the user has enlarged the view with its button, and not a step or an example.
     is_enlarged_by_user: bool,
     tool: Option<Tool>,
+    /// What "Choose N, R and W" was last asked. It outlasts that tool and every run.
+    advice: Option<Rc<AdvicePage>>,
     /// Whether the user has moved a wide tool from the stage to the side.
     is_tool_shrunk: bool,
     inspection: Inspection,
@@ -67,6 +70,15 @@ impl Overlays {
 
     pub(crate) fn close_replay(&mut self) {
         self.replay = None;
+    }
+
+    /// What "Choose N, R and W" shows, or has shown last.
+    pub fn advice(&self) -> Option<&Rc<AdvicePage>> {
+        self.advice.as_ref()
+    }
+
+    pub(crate) fn set_advice(&mut self, page: Rc<AdvicePage>) {
+        self.advice = Some(page);
     }
 
     /// Closes what a changed selection cannot show.
@@ -93,17 +105,26 @@ impl Overlays {
 
     /// What stays open when another document opens.
     pub(crate) fn kept_for_other_document(&self) -> Overlays {
-        Overlays { tool: self.tool, dialogs: self.dialogs.clone(), ..Overlays::default() }
+        Overlays {
+            tool: self.tool,
+            advice: self.advice.clone(),
+            dialogs: self.dialogs.clone(),
+            ..Overlays::default()
+        }
     }
 
     /// What a snapshot keeps of these overlays.
     pub(crate) fn for_snapshot(&self) -> Overlays {
-        Overlays { dialogs: Dialogs::default(), ..self.without_runs() }
+        Overlays { advice: None, dialogs: Dialogs::default(), ..self.without_runs() }
     }
 
-    /// Returns to the overlays of a snapshot. An open dialog stays open.
+    /// Returns to the overlays of a snapshot. An open dialog and the inputs of the advice stay.
     pub(crate) fn restore(&mut self, of_snapshot: &Overlays) {
-        *self = Overlays { dialogs: self.dialogs.clone(), ..of_snapshot.clone() };
+        *self = Overlays {
+            advice: self.advice.take(),
+            dialogs: self.dialogs.clone(),
+            ..of_snapshot.clone()
+        };
     }
 
     /// These overlays without the parts that hold a run, which end when the document is replaced.

@@ -17,6 +17,7 @@ pub enum Tool {
     Steps,
     Branches,
     Risks,
+    Advice,
     Laboratory,
 }
 
@@ -39,13 +40,14 @@ impl Tool {
             Tool::Steps => "Edit steps",
             Tool::Branches => "Branches and comparison",
             Tool::Risks => "What can go wrong?",
+            Tool::Advice => "Choose N, R and W",
             Tool::Laboratory => "Laboratory",
         }
     }
 
     /// Whether it is a section of the page, which covers the ring.
     pub fn is_full_width(self) -> bool {
-        self.is_gallery() || self == Tool::Laboratory
+        self.is_gallery() || matches!(self, Tool::Advice | Tool::Laboratory)
     }
 
     /// Whether it only offers things to open, and shows nothing of the current run.

@@ -1,6 +1,6 @@
 //! Hasty presses store the script of the same presses made patiently, less those that were refused.
 
-mod page;
+pub mod page;
 
 use dynamo_analysis::causality::Question;
 use dynamo_analysis::overview::Mode;

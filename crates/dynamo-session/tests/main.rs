@@ -1,6 +1,7 @@
 //! Tests of the public API. `src/lib.rs` includes them, so that the crate is compiled only once.
 
 mod actions;
+mod advice_page;
 mod answers;
 mod boxes;
 mod chapters;

@@ -32,7 +32,7 @@ const LAYERS: &[&[&str]] = &[
         "status",
     ],
     &["cluster", "explanation"],
-    &["risks"],
+    &["advice", "risks"],
     &["request", "tour"],
     &["lesson"],
     &["page"],

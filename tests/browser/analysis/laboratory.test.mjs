@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { hostJourney, journey } from "../helpers/journey.mjs";
-import { answer, ask, back, button, card, clean, fits, notice, seek, text, tool, trace, trafficMode } from "../helpers/page.mjs";
+import { answer, ask, button, card, clean, fits, seek, text, tool, trace, trafficMode } from "../helpers/page.mjs";
 import { begun, DIST, opened, openTab, serveText } from "../helpers/support.mjs";
 
 // What the same runs show natively.
@@ -18,134 +18,7 @@ const question = (page) => room(page).getByRole("combobox", { name: "Question" }
 const said = (page) => room(page).getByRole("status");
 const points = (page) => room(page).getByRole("group", { name: /^Chart/ }).getByRole("button");
 
-const table = (page) => room(page).getByRole("table", { name: "Configurations" });
 const press = (page, name) => room(page).getByRole("button", { name, exact: true }).click();
-
-const picks = (page) => room(page).getByRole("article");
-const grid = (page) => room(page).getByRole("table", { name: "Under each failure" });
-const finished = (page) => said(page).getByText(/^Based on [\d,]+ runs\.$/).waitFor(SLOW);
-
-async function askAboutThreeNodes(page) {
-  await page.setViewportSize({ width: 1366, height: 768 });
-  await page.evaluate(() => dynamo.open("dynamo 1\nsetup nodes=3 latency=lognormal-20ms-80ms\nat 0s partition n1 from n2 n3\n"));
-  await tool(page, "Laboratory");
-}
-
-journey("the first screen advises on N, R and W for the current cluster", SLOW, async ({ page }) => {
-  await askAboutThreeNodes(page);
-  const values = () => room(page).getByRole("textbox").evaluateAll((all) => all.map((it) => it.value));
-  assert.deepEqual(await values(), ["900", "50", "3", "1", "20", "80", "1"]);
-  await finished(page);
-  const advice = await room(page).locator(".advice").innerText();
-  assert.match(advice, /^Choose N=3 R=2 W=2 strict/, "a fault in the run is no requirement");
-  assert.deepEqual([...new Set(advice.match(/\bp\d+(\.\d)?/g))], ["p99"]);
-  assert.doesNotMatch(advice, /allow_mult/);
-  await room(page).getByText("Conditions and method").click();
-  assert.match(await room(page).locator(".advice").innerText(), /Conditions\. .*allow_mult.*Where the model differs\. .*3 nodes, one-way/s);
-  await page.setViewportSize({ width: 390, height: 664 });
-  const [verdict, form] = await Promise.all([".advice-reason", ".tune"].map((it) => room(page).locator(it).boundingBox()));
-  assert.ok(verdict.y + verdict.height <= form.y, "on a phone the answer comes before the form");
-});
-
-journey("the advice follows its inputs, and leads to runs and to all configurations", SLOW, async ({ page }) => {
-  await askAboutThreeNodes(page);
-  await page.getByLabel("Percentile").selectOption("p95");
-  await picks(page).first().getByText(/^p95:/).waitFor(SLOW);
-  await finished(page);
-  await room(page).getByText(/95% of reads and writes succeed within 900\sms/).waitFor();
-  assert.match(await picks(page).first().innerText(), /^Recommended\s+N=3 R=2 W=2 strict\s+Riak: n_val=3 .*pr=2 pw=2\s+p95: reads \d+ ms/);
-  assert.ok(await room(page).locator(".tool-body").evaluate((it) => it.scrollHeight <= it.clientHeight), "it fits one screen");
-  await clean(page, "the advice", { part: ".tool" });
-  await fits(page, "the advice");
-
-  await grid(page).getByRole("row", { name: /^Network partition/ }).getByRole("button", { name: /% fail/ }).first().click();
-  await card(page).getByRole("heading", { name: "Why?" }).waitFor();
-  assert.match(await text(page), /^setup nodes=3 n=3 r=2 w=2 mode=strict .*lognormal-20ms-80ms/m);
-  assert.match(JSON.stringify((await trace(page)).at(-1).event.OperationEnded.ended), /^{"(Failed|Unknown)"/);
-  await back(page).click();
-
-  await press(page, "All configurations");
-  await room(page).getByRole("button", { name: "Stop" }).waitFor();
-  await finished(page);
-  const rows = table(page).locator("tbody tr");
-  assert.match(await rows.first().innerText(), /^N=3 R=2 W=2 strict\s+Recommended/);
-  await clean(page, "the table", { part: ".tool" });
-  for (const sign of [1, -1]) {
-    await table(page).getByRole("button", { name: "Write p95" }).click();
-    await table(page).locator(`[aria-sort=${sign > 0 ? "ascending" : "descending"}]`).getByText("Write").waitFor();
-    const millis = (await rows.locator("td:nth-of-type(3)").allInnerTexts()).map(Number.parseFloat);
-    assert.deepEqual(millis, millis.toSorted((a, b) => sign * (a - b)));
-    assert.notEqual(millis[0], millis.at(-1));
-  }
-
-  await page.getByLabel("Reads see acknowledged writes").uncheck();
-  await page.getByLabel("System").selectOption("Cassandra or ScyllaDB");
-  await picks(page).first().getByText("RF=3, read ONE, write QUORUM").waitFor(SLOW);
-});
-
-journey("the inputs of the advice are checked, and travel in a link", { hash: "#tune&nodes=2&percentile=95", ...SLOW }, async ({ page, context }) => {
-  await page.getByLabel("The latencies below are of").selectOption("Measured requests");
-  await page.getByLabel("At N/R/W").fill("2/2/2");
-  await page.getByLabel("Read p50").fill("20,5");
-  await page.locator(".advice-reason").getByText("The inputs have changed.").waitFor();
-  await press(page, "Simulate the new inputs");
-  await page.getByRole("alert").getByText("cannot be below the median").waitFor();
-  await page.locator("#tune-p99:focus").fill("80000.00us");
-  await page.getByLabel("Failure", { exact: true }).selectOption("Network partition");
-  await press(page, "Copy link");
-  const link = await page.getByLabel("Link with these inputs").inputValue();
-  assert.match(link, /&p50=20\.5&p99=80&.*&measured-at=2\/2\/2$/);
-  await page.getByRole("button", { name: "Share", exact: true }).click();
-  await page.getByText("This shares your run, not the Laboratory.").waitFor();
-  await page.keyboard.press("Escape");
-
-  const other = await context.newPage();
-  await opened(other, link);
-  await finished(other);
-  await room(other).getByText("Conditions and method").click();
-  await room(other).getByText(/\. 2 nodes, .* as fitted to the measured requests/).waitFor();
-  await room(other).getByText("Your requirements conflict.").waitFor();
-  assert.deepEqual(await picks(other).locator("small").allInnerTexts(), ["Safety first", "Service first"]);
-  await other.evaluate(() => (location.hash = "tune&nodes=1"));
-  await room(other).getByText(/\. 1 node, /).waitFor({ state: "attached", ...SLOW });
-  await other.evaluate(() => (location.hash = "tune&p99=1"));
-  await notice(other).getByText("cannot be below the median").waitFor();
-  await notice(other).getByRole("button").click();
-  await press(other, "Use the current cluster");
-  assert.equal(await other.getByLabel("Nodes", { exact: true }).inputValue(), "5");
-});
-
-journey("a replay of a sample run is visible, and Back returns to the advice", { hash: "#tune&nodes=3&percentile=95", ...SLOW }, async ({ page }) => {
-  await finished(page);
-  await press(page, "Add a candidate");
-  const lost = grid(page).getByRole("row", { name: /^Lost disk/ }).getByRole("button", { name: /writes lost/ });
-  await lost.waitFor(SLOW);
-  await finished(page);
-  await lost.click();
-  await card(page).getByRole("button", { name: /^W had been/ }).click();
-  await notice(page).getByText("In the replay").waitFor();
-  assert.equal(await room(page).isVisible(), false);
-  await page.goBack();
-  await lost.waitFor(SLOW);
-});
-
-journey("a candidate gets a column, survives a reload, and can be removed", { hash: "#tune&nodes=2&percentile=95", ...SLOW }, async ({ page }) => {
-  await page.setViewportSize({ width: 1366, height: 641 });
-  await finished(page);
-  const status = await said(page).boundingBox();
-  assert.ok(status.y + status.height < 320, "the progress is at the top of the form");
-  const column = grid(page).getByRole("columnheader", { name: "Your candidate N=1 R=1 W=1 sloppy" });
-  await page.getByLabel("N of the candidate").selectOption("1");
-  await page.getByLabel("Quorum of the candidate").selectOption("Sloppy");
-  await press(page, "Add a candidate");
-  await column.waitFor();
-  await press(page, "Copy link");
-  assert.match(await page.getByLabel("Link with these inputs").inputValue(), /&candidate=1\/1\/1\/sloppy$/);
-  await page.reload();
-  await column.waitFor(SLOW);
-  await press(page, "Remove 1/1/1/sloppy");
-  await column.waitFor({ state: "detached" });
-});
 
 journey("a built-in question can use the current cluster", SLOW, async ({ page }) => {
   await page.evaluate(() => dynamo.open("dynamo 1\nsetup nodes=2 n=2 latency=constant-5ms\n"));
@@ -347,7 +220,7 @@ journey("a run without a get is asked about its writes, or told what it lacks", 
   await page.getByLabel("Metric").selectOption({ label: "Stale reads" });
   await page.getByRole("alert").getByText("This run has no get.").waitFor();
   assert.equal(await button(page, "Run experiment").count(), 0);
-  await question(page).selectOption("tune");
+  await question(page).selectOption({ label: "How long does a read take?" });
   await question(page).selectOption({ label: "Experiment on the current run" });
   await press(page, "Run experiment");
   await room(page).getByRole("button", { name: /^Median, W = 3: \d+ ms/ }).waitFor();
@@ -414,10 +287,4 @@ journey("runs stop, go on, and leave the page usable", async ({ page }) => {
   await button(page, "Free play").click();
   await ask(page, "Put", { key: "basket", value: "tea" });
   await answer(page).getByText(/^Put succeeded in/).waitFor();
-});
-
-journey("after a reload, the advice is for the inputs that were typed", { hash: "#page=laboratory", ...SLOW }, async ({ page }) => {
-  await page.getByLabel("Target (ms)").fill("200");
-  await page.reload();
-  await room(page).getByText(/succeed within 200\sms/).waitFor(SLOW);
 });

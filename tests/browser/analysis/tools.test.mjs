@@ -15,7 +15,7 @@ for (const [screen, options] of [["a wide screen", {}], ["a phone", PHONE]]) {
   journey(`on ${screen} Tools has at most ten entries, and the header's buttons appear once`, { ...FREE, ...options }, async ({ page }) => {
     await menu(page).click();
     const list = page.locator(".tool-list");
-    const entries = ["Faults and partitions", "Settings", "What can go wrong?", "Log", "Checks", "Laboratory", "Script and files", "Your work", "Help and shortcuts"];
+    const entries = ["Faults and partitions", "Settings", "What can go wrong?", "Choose N, R and W", "Log", "Checks", "Laboratory", "Script and files", "Your work", "Help and shortcuts"];
     await expect(list.getByRole("listitem")).toHaveText(entries);
     const all = [...await buttons(page.getByRole("banner")), ...await buttons(list)].filter(Boolean);
     assert.deepEqual(all, [...new Set(all)]);

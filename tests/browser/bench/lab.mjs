@@ -7,7 +7,6 @@ import { availableParallelism } from "node:os";
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { launch, opened, serve } from "../helpers/support.mjs";
-import { tool } from "../helpers/page.mjs";
 import { quantile, ROUNDS } from "./rounds.mjs";
 
 const { positionals: [cli, baseline, baselineDist], values: { rounds = ROUNDS } } = parseArgs({
@@ -33,14 +32,20 @@ function native(program, question) {
   return (performance.now() - begin) / 1000;
 }
 
-// From the click that opens the laboratory, or the choice of a question, until the element with this
+// A baseline up to 0.3.0 has the advice as the first question of the laboratory.
+async function openAdvice(page) {
+  await page.getByRole("button", { name: "Tools", exact: true }).click();
+  await page.locator(".tool-name").getByText(/^(Choose N, R and W|Laboratory)$/).first().click();
+}
+
+// From the click that opens the advice, or the choice of a question, until the element with this
 // selector has a text that matches, in a new browser.
 async function inChromium(site, selector, expected, question) {
   const browser = await launch();
   try {
     const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
     // A link opens the laboratory in both builds, whatever their navigation looks like.
-    await opened(page, `${site.url}#${question ? "tune" : "free"}`);
+    await opened(page, `${site.url}#${question ? "page=laboratory" : "free"}`);
     if (question) {
       await page.getByLabel("Question").selectOption({ label: "Experiment on the current run" });
     }
@@ -53,7 +58,7 @@ async function inChromium(site, selector, expected, question) {
         if (status && !status.endsWith("…")) resolve({ status, seconds: (performance.now() - begin) / 1000 });
       }).observe(document.body, { childList: true, characterData: true, subtree: true }));
     }, selector);
-    await (question ? page.getByLabel("Question").selectOption(question) : tool(page, "Laboratory"));
+    await (question ? page.getByLabel("Question").selectOption(question) : openAdvice(page));
     const { status, seconds } = await page.evaluate(() => window.finished);
     assert.match(status, expected);
     return seconds;

@@ -49,7 +49,7 @@ journey("zones and the zone of a client are shown", { hash: "#open=two-data-cent
   await card(page).getByText(/^This client is in west/).waitFor();
 });
 
-journey("three data centres get their quorum from a list, and lead to the laboratory", { hash: "#free" }, async ({ page }) => {
+journey("three data centres get their quorum from a list, and lead to the advice", { hash: "#free" }, async ({ page }) => {
   const quorumMode = page.getByRole("combobox", { name: "Quorum mode" });
   await button(page, "New cluster").click();
   await expect(quorumMode).toHaveCount(0);

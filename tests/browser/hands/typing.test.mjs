@@ -81,8 +81,8 @@ const AT_REST = [
       await button(page, "Hand in").click();
     },
   },
-  { file: "laboratory/tune/form.rs", selector: ".tune input.input:not([readonly])", open: (page) => page.keyboard.press("Escape").then(() => go(page, "tune&nodes=3")) },
-  { file: "laboratory.rs", selector: "#lab-vary", open: (page) => page.locator("#lab-question").selectOption("this-run") },
+  { file: "advice/form.rs", selector: ".tune input.input:not([readonly])", open: (page) => page.keyboard.press("Escape").then(() => go(page, "tune&nodes=3")) },
+  { file: "laboratory.rs", selector: "#lab-vary", open: (page) => go(page, "page=laboratory").then(() => page.locator("#lab-question").selectOption("this-run")) },
 ];
 
 test("the lists of this test have every text field of the source", () => {

@@ -156,6 +156,7 @@ export const SCENES = [
     await page.locator(".advice-grid").waitFor();
     await page.getByText("Conditions and method").click();
     await look("the advice");
+    await page.evaluate(() => (location.hash = "page=laboratory"));
     await page.getByLabel("Question").selectOption({ label: "How long does a read take?" });
     await page.getByText("Based on 300 runs.").waitFor();
     await look("a chart");

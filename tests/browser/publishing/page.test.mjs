@@ -175,7 +175,7 @@ journey("while the module loads, an address shows what it opens", { ...FIRST_VIS
     ["#lesson=the-hint-that-comes-home&step=2", ["Hinted handoff"], "lesson-the-hint-that-comes-home-dark.svg"],
     ["#chapter=handoff&run=1.x", ["A shared run"]],
     ["#md=1.x", ["A shared lesson"]],
-    ["#tune&n=3", ["Laboratory"]],
+    ["#tune&n=3", ["Choose N, R and W"]],
     ["#practice", ["A set of practice problems"]],
     ["#lesson=no-such-lesson", []],
     ["#open=two-carts-merged-by-hand", ["Two carts, merged by hand"], "open-two-carts-merged-by-hand-dark.svg"],

@@ -46,13 +46,14 @@ journey("answers replace the button and play the step, and presenting skips them
   await expect(button(page, "Put with a strict quorum")).toBeFocused();
 });
 
-journey("the laboratory keeps its inputs while a practice set is open", { hash: "#page=laboratory" }, async ({ page }) => {
+journey("the advice keeps its inputs while a practice set is open", { hash: "#free" }, async ({ page }) => {
+  await tool(page, "Choose N, R and W");
   const inputs = () => page.locator(".tune input").evaluateAll((all) => all.map((it) => it.value));
   await page.locator(".tune").waitFor();
   const before = await inputs();
   await page.evaluate(() => { location.hash = "practice=clocks:1&seed=7"; });
   await page.locator(".lesson").waitFor();
-  await tool(page, "Laboratory");
+  await tool(page, "Choose N, R and W");
   assert.deepEqual(await inputs(), before);
 });
 

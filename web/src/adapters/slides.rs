@@ -31,6 +31,11 @@ pub(crate) async fn svg(session: &Session, diagram: Option<&Picture>, slicer: &S
 
 /// Lets the browser draw the SVG of a slide as a PNG.
 pub(crate) async fn png(svg: &str) -> Result<Blob, JsValue> {
+    png_of_size(svg, [WIDTH, HEIGHT]).await
+}
+
+/// Lets the browser draw an SVG of this width and height as a PNG.
+pub(crate) async fn png_of_size(svg: &str, size: [f64; 2]) -> Result<Blob, JsValue> {
     let image = HtmlImageElement::new()?;
     image.set_src(&format!(
         "data:image/svg+xml;charset=utf-8,{}",
@@ -39,7 +44,7 @@ pub(crate) async fn png(svg: &str) -> Result<Blob, JsValue> {
     JsFuture::from(image.decode()).await?;
     let canvas: HtmlCanvasElement =
         gloo_utils::document().create_element("canvas")?.unchecked_into();
-    let (width, height) = (WIDTH * FINENESS, HEIGHT * FINENESS);
+    let [width, height] = size.map(|length| length * FINENESS);
     canvas.set_width(width as u32);
     canvas.set_height(height as u32);
     let context: CanvasRenderingContext2d =

@@ -65,9 +65,12 @@ impl Settings {
         };
         let lww = send.reform(|is_on| Replaying::LastWriteWins(is_on).into());
         let has_shortcuts = dispatch.session().offers().shortcuts;
-        // Only the laboratory has answers for zones. It opens with the current cluster.
-        let tool = if self.has_zones && has_shortcuts { Tool::Laboratory } else { Tool::Risks };
-        let risks = dispatch.callback::<MouseEvent>(Select::Tool(Some(tool)));
+        // Only the advice has answers for zones.
+        let risks = dispatch.callback::<MouseEvent>(if self.has_zones && has_shortcuts {
+            Select::AdviceOnCluster
+        } else {
+            Select::Tool(Some(Tool::Risks))
+        });
         let risks = if self.is_weak && has_shortcuts {
             tag::button("link is-warning", "Reads can be stale", risks)
         } else {

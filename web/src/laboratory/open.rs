@@ -1,7 +1,5 @@
 //! Opens the run behind a point, at the event that shows it.
 
-use std::rc::Rc;
-
 use dynamo_analysis::causality::Question;
 use dynamo_check::audit::Audit;
 use dynamo_lab::histogram::SampleRun;
@@ -12,9 +10,6 @@ use dynamo_sim::trace::EventId;
 use dynamo_sim::{Run, Script, Time, TraceEvent};
 
 use crate::state::store::Dispatch;
-
-/// Opens the run of a script at an event, under a title.
-pub(crate) type Opener = Rc<dyn Fn(&str, SampleRun, &str)>;
 
 /// `run` is the script of the example's cell.
 pub(crate) fn open(run: &str, example: SampleRun, title: &str, dispatch: &Dispatch) {

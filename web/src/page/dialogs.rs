@@ -21,7 +21,7 @@ use crate::merge::ConflictDialog;
 use crate::parts::FullValue;
 use crate::parts::withheld::{self, is_withheld};
 use crate::platform::progress;
-use crate::share::{Share, SharePractice};
+use crate::share::{Share, ShareAdvice, SharePractice};
 use crate::state::store::Dispatch;
 use crate::timeline::transport::present;
 use crate::views::figure;
@@ -97,6 +97,10 @@ fn share(
     dispatch: &Dispatch,
     on_close: Callback<()>,
 ) -> Html {
+    if session.overlays.tool() == Some(Tool::Advice) {
+        let page = session.overlays.advice().cloned().unwrap_or_default();
+        return html! { <ShareAdvice {page} {on_close} /> };
+    }
     let on_present = {
         let dispatch = dispatch.clone();
         Callback::from(move |_| {

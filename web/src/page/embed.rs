@@ -106,7 +106,7 @@ pub(crate) fn Embed(EmbedProps { session, pictured, shown }: &EmbedProps) -> Htm
         actions: actions::actions(situation, layout, row, dispatch),
         chart: drawing.chart(),
         tools: html! {
-            if surface.commands { <Tools tool={wanted.tool} size={panel_size} shown={shown.clone()} now={tools::now(session)} {theme} {on_open} /> }
+            if surface.commands { <Tools tool={wanted.tool} size={panel_size} shown={shown.clone()} now={tools::now(session)} advice={session.overlays.advice().cloned()} {theme} {on_open} /> }
         },
         card: card(session, shown, &regions, wanted, panel_size),
         time: html! {

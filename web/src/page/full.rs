@@ -64,7 +64,7 @@ pub(crate) fn Page(PageProps { session, shown }: &PageProps) -> Html {
         chart: shown
             .open_chart()
             .map(|report| html! { <HealthPanel {report} now={session.playhead().time} /> }),
-        tools: html! { <Tools tool={wanted.tool} {size} shown={shown.clone()} now={tools::now(session)} {theme} {on_open} /> },
+        tools: html! { <Tools tool={wanted.tool} {size} shown={shown.clone()} now={tools::now(session)} advice={session.overlays.advice().cloned()} {theme} {on_open} /> },
         card: card(session, shown, &regions, wanted, (!layout.is_wide()).then_some(size)),
         time: html! {
             if regions.is_timed() { <TimeBar session={session.clone()} {surface} chart_end={shown.chart().map(|report| report.end)} /> }

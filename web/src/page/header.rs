@@ -30,7 +30,8 @@ pub(crate) struct HeaderProps {
     pub is_tour: bool,
     /// The name of the document that is open for editing.
     pub editing: Option<String>,
-    /// Whether an explanation or a replay is open. Menu would close it, so Share leaves Menu.
+    /// Whether an explanation, a replay or the advice is open. Menu would close it, so Share leaves
+    /// Menu.
     pub has_finding: bool,
     /// The open tool.
     pub tool: Option<Tool>,
@@ -65,7 +66,7 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
     let free_play = use_free_play();
     // The tool whose entry is marked as current. Without one, that is Tour or Free play.
     let current_tool = match tool {
-        Some(Tool::Laboratory) => Some(Tool::All),
+        Some(Tool::Advice | Tool::Laboratory) => Some(Tool::All),
         Some(tool) if tool.is_gallery() => Some(Tool::Lessons),
         _ => (!has_controls && !is_tour).then_some(Tool::Lessons),
     };

@@ -46,7 +46,7 @@ pub(crate) fn ToolList(props: &ToolListProps) -> Html {
     let surface = Surface::of(&session);
     let changing = [Tool::Faults, Tool::Settings].map(tool).to_vec();
     let mut inspecting =
-        [Tool::Risks, Tool::Log, Tool::Checks, Tool::Laboratory].map(tool).to_vec();
+        [Tool::Risks, Tool::Advice, Tool::Log, Tool::Checks, Tool::Laboratory].map(tool).to_vec();
     if *has_branches {
         inspecting.push(tool(Tool::Branches));
     }

@@ -3,6 +3,9 @@
 //! A new tool needs a module in `web/src`, lines here and in `tool_list.rs`, and a variant in
 //! `dynamo-session/src/tool.rs`.
 
+use std::rc::Rc;
+
+use dynamo_session::document::advice_page::AdvicePage;
 use dynamo_session::session::{Select, Session};
 use dynamo_session::shown::Shown;
 use dynamo_session::tool::Tool;
@@ -24,7 +27,7 @@ use crate::state::surface::Surface;
 use crate::timeline::branches::branches;
 use crate::timeline::list::StepList;
 use crate::timeline::tools::time_tools;
-use crate::{checks, comparison, faults, laboratory, log, risks, settings};
+use crate::{advice, checks, comparison, faults, laboratory, log, risks, settings};
 use dynamo_session::overlays::DialogKind;
 
 /// The ID of the element that holds the open tool.
@@ -64,6 +67,8 @@ pub(crate) struct ToolsProps {
     pub shown: Shown,
     /// What the tools about time show.
     pub now: Now,
+    /// What "Choose N, R and W" shows.
+    pub advice: Option<Rc<AdvicePage>>,
     /// The colours that were chosen.
     pub theme: UseStateHandle<Theme>,
     /// Opens a dialog.
@@ -73,7 +78,7 @@ pub(crate) struct ToolsProps {
 /// The open tool with its name; others that were opened wait behind it.
 #[component]
 pub(crate) fn Tools(props: &ToolsProps) -> Html {
-    let ToolsProps { tool, size, shown, now, theme, on_open } = props;
+    let ToolsProps { tool, size, shown, now, advice, theme, on_open } = props;
     let dispatch = use_dispatch();
     let opened = use_mut_ref(Vec::<Tool>::new);
     if let Some(tool) = tool.filter(|tool| *tool != Tool::All && !opened.borrow().contains(tool)) {
@@ -120,7 +125,7 @@ pub(crate) fn Tools(props: &ToolsProps) -> Html {
             <div id={PANEL} class="tool-room" hidden={tool == Tool::All} role={selected.map(|_| "tabpanel")}
                 aria-labelledby={selected.map(tab_id)}>
                 { for opened.into_iter().map(|other| html! {
-                    <Kept key={other.name()} tool={other} is_open={is_open && other == tool} shown={shown.clone()} now={*now} on_open={on_open.clone()} />
+                    <Kept key={other.name()} tool={other} is_open={is_open && other == tool} shown={shown.clone()} now={*now} advice={advice.clone()} on_open={on_open.clone()} />
                 }) }
             </div>
         </section>
@@ -133,6 +138,7 @@ struct KeptProps {
     is_open: bool,
     shown: Shown,
     now: Now,
+    advice: Option<Rc<AdvicePage>>,
     on_open: Callback<DialogKind>,
 }
 
@@ -140,7 +146,8 @@ impl PartialEq for KeptProps {
     /// A tool that waits behind another is not drawn again.
     fn eq(&self, other: &Self) -> bool {
         let is_moving = matches!(self.tool, Tool::Log | Tool::Steps) && self.now != other.now;
-        self.is_open == other.is_open && (!self.is_open || self.shown == other.shown && !is_moving)
+        let is_same = self.shown == other.shown && self.advice == other.advice && !is_moving;
+        self.is_open == other.is_open && (!self.is_open || is_same)
     }
 }
 
@@ -180,6 +187,9 @@ fn Kept(props: &KeptProps) -> Html {
             html! { <>{ comparison::compare(&shown, &dispatch) }{ branches(&shown, &dispatch) }</> }
         }
         Tool::Risks => html! { <risks::Risks {shown} /> },
+        Tool::Advice => {
+            html! { <advice::ChooseQuorum page={props.advice.clone().unwrap_or_default()} /> }
+        }
         Tool::Laboratory => html! { <laboratory::Laboratory {shown} /> },
     };
     // Findings have nothing that could take the keyboard, and may be longer than the room.

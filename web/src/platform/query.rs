@@ -39,7 +39,10 @@ thread_local! {
 fn opens_free_play() -> bool {
     Form::of_the_address() == Form::Embed
         && packaged_lesson().is_none()
-        && matches!(Route::parse(&hash()), None | Some(Ok(Route::Free | Route::Page(_))))
+        && matches!(
+            Route::parse(&hash()),
+            None | Some(Ok(Route::Free | Route::Page(_) | Route::Advice(_)))
+        )
 }
 
 impl Query {

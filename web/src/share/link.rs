@@ -73,7 +73,7 @@ impl Link {
         html! {
             <section>
                 { tag::heading("Link") }
-                { local::warning(exports::save_for_others(subject, dispatch)) }
+                { local::warning(Some(exports::save_for_others(subject, dispatch))) }
                 { tag::hint(self.explanation(subject)) }
                 if subject.lesson_file().is_some() { { tag::hint(CONTAINS_ANSWERS) } }
                 { line(LINK, "Link to this run", &url, copied) }

@@ -6,8 +6,8 @@ use crate::adapters::files::is_from_disk;
 use crate::kit::tag;
 use crate::platform::{location, manual};
 
-/// The warning, with a button that saves a file which works elsewhere.
-pub(crate) fn warning(save: Callback<MouseEvent>) -> Html {
+/// The warning, with a button if `save` saves a file that works elsewhere.
+pub(crate) fn warning(save: Option<Callback<MouseEvent>>) -> Html {
     let source = if is_from_disk() {
         "was opened from a file"
     } else if location::is_loopback() {
@@ -18,7 +18,7 @@ pub(crate) fn warning(save: Callback<MouseEvent>) -> Html {
     html! {
         <div class="work-warning is-local">
             <p>{ format!("This page {source}, so its links and embed codes work only on this computer.") }</p>
-            { tag::button("button is-main", "Save a file to send", save) }
+            if let Some(save) = save { { tag::button("button is-main", "Save a file to send", save) } }
             { hosting() }
         </div>
     }

@@ -74,7 +74,7 @@ pub(crate) fn SharePractice(props: &SharePracticeProps) -> Html {
             </section>
             <section>
                 { tag::heading("Link") }
-                { local::warning(Package::Html.download(TITLE, &format!("#{fragment}"), &dispatch)) }
+                { local::warning(Some(Package::Html.download(TITLE, &format!("#{fragment}"), &dispatch))) }
                 { line(LINK, "Link to these problems", &Ok(format!("{}#{fragment}", site.address)), &copied) }
             </section>
             { teaching::results(&hand_in::practice_code(practice), Some(mark)) }

@@ -2,14 +2,18 @@
 
 use std::iter::once;
 
-use dynamo_lab::tune::{Advice, CellOutcome, Figure, Figures, TuneInput, Tuning};
+use dynamo_lab::tune::{Advice, Aspect, Figure, Figures, Table, TuneInput, Tuning};
+use strum::VariantArray;
 
 /// The conclusion, each configuration with its weaknesses, and the conditions.
 pub fn choice(advice: &Advice) -> String {
     let mut text = format!("{}. {}\n", advice.headline, advice.reason);
     for pick in advice.columns() {
-        let (title, configuration) = (pick.role.title(), pick.configuration);
-        text += &format!("\n{title}: {configuration}\n  {}\n  {}\n", pick.terms, pick.latency);
+        let mut name = pick.configuration.to_string();
+        if name != pick.name {
+            name = format!("{} ({name})", pick.name);
+        }
+        text += &format!("\n{}: {name}\n  {}\n  {}\n", pick.role.title(), pick.terms, pick.latency);
         for (weakness, breaks_a_requirement) in &pick.weaknesses {
             text += &format!("  {} {weakness}\n", if *breaks_a_requirement { '✕' } else { '-' });
         }
@@ -21,10 +25,13 @@ pub fn choice(advice: &Advice) -> String {
     text
 }
 
-/// The full report: the choice, the grid, the model, and all configurations if they are asked for.
+/// The full report: the choice, the tables, the model, and all configurations if they are asked for.
 pub fn text(tuning: &Tuning, advice: &Advice, has_all: bool) -> String {
     let inputs = tuning.inputs();
-    let mut text = format!("{}\n{}\n", choice(advice), grid(advice));
+    let mut text = format!("{}\n{}\n\n", choice(advice), tuning.premises());
+    for aspect in Aspect::VARIANTS {
+        text += &table(&tuning.table(advice, *aspect));
+    }
     if has_all {
         text += &format!("{}Ranges are 95% confidence intervals.\n\n", all(tuning));
     }
@@ -35,7 +42,7 @@ pub fn text(tuning: &Tuning, advice: &Advice, has_all: bool) -> String {
     if inputs.text(TuneInput::MeasuredAt).is_empty() {
         text += "If --p50 and --p99 are latencies of whole reads, add --measured-at N/R/W.\n";
     }
-    if tuning.runs < tuning.runs_needed() {
+    if tuning.runs() < tuning.runs_needed() {
         text += &format!("For enough samples, add --runs {}.\n", tuning.runs_needed());
     }
     if !has_all {
@@ -44,41 +51,38 @@ pub fn text(tuning: &Tuning, advice: &Advice, has_all: bool) -> String {
     text + &format!("On the page: #{}\n", inputs.fragment())
 }
 
-fn grid(advice: &Advice) -> String {
-    let names = advice.columns().map(|it| it.configuration.to_string());
-    let mut lines = vec![once(String::new()).chain(names).collect()];
-    for (index, failure) in advice.failures.iter().enumerate() {
-        let mut harms = vec![failure.to_string()];
-        let mut latencies = vec![String::new()];
-        for pick in advice.columns() {
-            let outcome = pick.outcomes[index].as_ref();
-            harms.push(outcome.map(harms_text).unwrap_or_default());
-            latencies.push(outcome.map(|it| it.latency.clone()).unwrap_or_default());
+/// Each row of a table has a second line for its notes, unless it has none.
+fn table(table: &Table) -> String {
+    let mut lines = Vec::new();
+    let mut add_row = |entries: Vec<(&str, &str)>| {
+        let (texts, notes): (Vec<String>, Vec<String>) =
+            entries.into_iter().map(|(text, note)| (text.into(), format!("  {note}"))).unzip();
+        lines.push(texts);
+        if notes.iter().any(|note| !note.trim().is_empty()) {
+            lines.push(notes);
         }
-        lines.push(harms);
-        if latencies.iter().any(|it| !it.is_empty()) {
-            lines.push(latencies);
-        }
+    };
+    let headings = table.columns.iter().map(|column| (&*column.name, &*column.note));
+    add_row(once((&*table.title, "")).chain(headings).collect());
+    for row in &table.rows {
+        let cells = row.cells.iter().map(|cell| match cell {
+            Some(cell) => (&*cell.statement.text, &*cell.statement.note),
+            None => ("", ""),
+        });
+        add_row(once((&*row.heading.name, &*row.heading.note)).chain(cells).collect());
     }
-    let note = advice.grid_note.map(|note| format!("{note}\n"));
-    aligned(&lines) + &note.unwrap_or_default()
-}
-
-fn harms_text(outcome: &CellOutcome) -> String {
-    match &*outcome.detail {
-        "" => outcome.text.clone(),
-        detail => format!("{}, {detail}", outcome.text),
-    }
+    format!("{}{}\n\n", aligned(&lines), table.legend)
 }
 
 fn all(tuning: &Tuning) -> String {
     let percentile = tuning.inputs().text(TuneInput::Percentile);
     let (read, write) = (format!("read p{percentile}"), format!("write p{percentile}"));
-    let header = ["n", "r", "w", "mode", &read, &write, "failed", "stale", "lost", "verdict"];
+    let header =
+        ["n", "r", "w", "mode", &read, &write, "failed", "stale", "lost per run", "verdict"];
     let mut lines = vec![header.map(String::from).to_vec()];
-    let cells = |figures: &Figures| {
-        figures.columns.clone().map(|Figure { value, text, uncertainty, .. }| match value {
-            _ if uncertainty.is_empty() => text,
+    let cells = |figures: &Figures| -> [String; 5] {
+        figures.shown().map(|Figure { value, text, uncertainty, .. }| match value {
+            _ if uncertainty.is_empty() => text.clone(),
             Some(0.0) => format!("{text} {uncertainty}"),
             _ => format!("{text} ({uncertainty})"),
         })

@@ -24,21 +24,27 @@ fn its_csv_has_the_configuration_and_the_columns_of_sweep() {
 }
 
 #[test]
-fn it_prints_the_advice_and_the_grid_and_all_configurations_only_on_request() {
+fn it_prints_the_advice_and_the_tables_and_all_configurations_only_on_request() {
     let options =
         "--nodes 3 --p50 1502.50us --p99 36365.00us --percentile 95 --runs 1 --system cassandra";
     let [(code, short, _), (_, long, _)] = [tune(options), tune(&format!("{options} --all"))];
-    assert!(code == 0 && short.starts_with("Choose N=3 R=2 W=2 strict."), "{short}");
+    let headline = "Choose QUORUM for reads and writes, with 3 replicas.";
+    assert!(code == 0 && short.starts_with(headline), "{short}");
     for part in [
         "RF=3, read QUORUM, write QUORUM",
-        "\nLost disk ",
+        "Recommended: QUORUM (N=3 R=2 W=2 strict)",
+        "200 requests per second on 100 keys, 50% reads. Timeout 2\u{a0}s.",
+        "\nWhat fails ",
+        "\nStale reads ",
+        "\nLatency at p95 ",
+        "\nA disk is lost ",
         "disk time 1 ms",
         "own disk first",
         "Condition: Fresh",
     ] {
         assert!(short.contains(part), "{part} in {short}");
     }
-    assert!(short.lines().count() <= 40 && !short.contains("verdict"), "{short}");
+    assert!(short.lines().count() <= 90 && !short.contains("verdict"), "{short}");
     assert!(long.contains("verdict") && long.contains("Can lose writes"), "{long}");
 }
 
@@ -49,8 +55,21 @@ fn a_candidate_gets_a_card_a_column_and_a_place_in_the_link() {
     assert!(code == 0 && output.starts_with("Choose N=3 R=2 W=2 strict."), "{output}");
     for part in [
         "\nYour candidate: N=3 R=1 W=1 strict\n",
-        "  N=2 R=1 W=1 sloppy\nHealthy ",
-        "&candidate=3/1/1,2/1/1/sloppy\n",
+        "  N=2 R=1 W=1 sloppy\n",
+        "  Yours · 2 copies\nHealthy ",
+        "&candidate=3/1/1,2/1/1/sloppy&runs=1\n",
+    ] {
+        assert!(output.contains(part), "{part} in {output}");
+    }
+}
+
+#[test]
+fn the_workload_is_stated_and_is_part_of_the_link() {
+    let (_, output, _) = tune("--nodes 1 --rate 450 --keys 1,000 --timeout 1.5s --runs 1 --seed 7");
+    for part in [
+        "\n1 node. 450 requests per second on 1,000 keys, 50% reads. Timeout 1.5\u{a0}s.",
+        "&rate=450&keys=1000&timeout=1500&",
+        "&runs=1&seed=7\n",
     ] {
         assert!(output.contains(part), "{part} in {output}");
     }
@@ -74,6 +93,9 @@ fn impossible_input_names_the_option_and_what_to_enter() {
         ("--nodes 2 --data-centres 3", "--data-centres: Each data centre needs a node."),
         ("--failure data-centre-lost", "--data-centres: Losing the only data centre"),
         ("--failure flood", "--failure: Enter none, one-down,"),
+        ("--rate 20000", "--rate: Enter a whole number from 1 to 1,000."),
+        ("--runs 0", "--runs: Enter a whole number from 1 to 1,000,000."),
+        ("--timeout soon", "--timeout: Enter a time"),
         ("--reads 90", "--reads"),
         ("--percentile 50", "--percentile: Enter 95, 99 or 99.9."),
         ("--require speed", "--require: Enter none, or any of fresh,"),

@@ -1,6 +1,8 @@
 //! The period of a run whose requests are counted, and its name.
 
 use dynamo_check::audit::health::{Band, BandKind, FaultName, with_whole_centres};
+use dynamo_explain::phrases::text::instant;
+use dynamo_sim::time::duration;
 use dynamo_sim::{Time, english};
 
 /// A choice of what is counted.
@@ -13,6 +15,8 @@ pub enum Period {
     Fault(usize),
     /// All of the run that the chart shows.
     WholeRun,
+    /// From a time to the current one. The runs of the advice count only what follows their warm-up.
+    From(Time),
 }
 
 /// The times of a period. Both are included.
@@ -40,6 +44,7 @@ impl Period {
             Period::Latest => "latest".into(),
             Period::Fault(index) => format!("fault-{}", index + 1),
             Period::WholeRun => "all".into(),
+            Period::From(time) => format!("from-{}", time.since(Time::ZERO)),
         }
     }
 
@@ -48,6 +53,9 @@ impl Period {
         match link_name {
             "latest" => Some(Period::Latest),
             "all" => Some(Period::WholeRun),
+            _ if let Some(time) = link_name.strip_prefix("from-") => {
+                Some(Period::From(Time(duration(time).ok()?.as_micros())))
+            }
             _ => {
                 let number: usize = link_name.strip_prefix("fault-")?.parse().ok()?;
                 Some(Period::Fault(number.checked_sub(1)?))
@@ -74,7 +82,7 @@ impl Period {
     pub fn band(self, bands: &[Band]) -> Option<&Band> {
         match self {
             Period::Fault(index) => faults(bands).nth(index),
-            Period::Latest | Period::WholeRun => None,
+            Period::Latest | Period::WholeRun | Period::From(_) => None,
         }
     }
 
@@ -82,6 +90,10 @@ impl Period {
     pub fn span(self, bands: &[Band], now: Time, end: Time) -> Span {
         if self == Period::WholeRun {
             return Span { from: Time::ZERO, until: end, name: Some("in the whole run".into()) };
+        }
+        if let Period::From(from) = self {
+            let name = format!("from {} on", instant(from));
+            return Span { from, until: now, name: Some(name) };
         }
         if let Some(chosen) = self.band(bands) {
             let together: Vec<&Band> =

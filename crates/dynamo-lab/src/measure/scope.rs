@@ -1,4 +1,4 @@
-//! Which requests of a run are counted, and for which side of a failure.
+//! Which requests of a run are counted, and for which group of clients.
 
 use dynamo_core::ClientId;
 use dynamo_sim::trace::EventId;
@@ -9,26 +9,26 @@ use serde::{Deserialize, Serialize};
 
 use super::{Measure, Meter, Sample};
 
-/// The default counts every request and has no sides.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+/// The default counts every request and has no groups.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Scope {
-    /// Requests that begin earlier are not counted, but the loss of such a write is.
+    /// Requests that end earlier are not counted, as in the figures of Traffic.
     pub from: Time,
-    /// The clients on the isolated side: bit 0 is c1.
-    pub isolated: u64,
+    /// The groups of clients that are also counted on their own.
+    pub groups: Vec<Vec<ClientId>>,
 }
 
-/// The samples of the isolated clients, and those of the others.
-pub(crate) type Sides = [Vec<Sample>; 2];
+/// The samples of each group of a scope.
+pub(crate) type GroupSamples = Vec<Vec<Sample>>;
 
 impl Meter {
     pub(crate) fn within(script: &Script, scope: Scope) -> Self {
-        Meter { scope, ..Meter::new(script) }
+        Meter { by_group: vec![Vec::new(); scope.groups.len()], scope, ..Meter::new(script) }
     }
 
-    pub(super) fn note_request(&mut self, it: &Completed, measure: Measure, value: u64) {
-        if it.began >= self.scope.from {
-            self.note_client(it.request.client, measure, Some(value), it.event);
+    pub(super) fn note_request(&mut self, request: &Completed, measure: Measure, value: u64) {
+        if request.began + request.waited >= self.scope.from {
+            self.note_client(request.request.client, measure, Some(value), request.event);
         }
     }
 
@@ -40,21 +40,20 @@ impl Meter {
         event: EventId,
     ) {
         self.note(measure, value, event);
-        if self.scope.isolated != 0 {
-            let is_other = self.scope.isolated >> (client.0 - 1) & 1 == 0;
-            self.sides[usize::from(is_other)].push(Sample { measure, value, event });
+        if let Some(group) = self.scope.groups.iter().position(|group| group.contains(&client)) {
+            self.by_group[group].push(Sample { measure, value, event });
         }
     }
 
-    pub(crate) fn finish_sides(mut self, world: &World) -> (Vec<Sample>, Sides) {
-        let sides = std::mem::take(&mut self.sides);
-        (self.finish_in(world), sides)
+    pub(crate) fn finish_groups(mut self, world: &World) -> (Vec<Sample>, GroupSamples) {
+        let by_group = std::mem::take(&mut self.by_group);
+        (self.finish_in(world), by_group)
     }
 }
 
-pub(crate) fn measure_within(script: &Script, scope: Scope) -> (Vec<Sample>, Sides) {
+pub(crate) fn measure_within(script: &Script, scope: Scope) -> (Vec<Sample>, GroupSamples) {
     let mut meter = Meter::within(script, scope);
     let mut world = World::new(script, &mut meter);
     while world.step(meter.limit(), &mut meter) == Progress::Stepped {}
-    meter.finish_sides(&world)
+    meter.finish_groups(&world)
 }

@@ -10,7 +10,7 @@ use dynamo_core::collections::Map;
 use dynamo_sim::randomness::Seed;
 use serde::{Deserialize, Serialize};
 
-use super::{Sweep, add_sides, blank_sides, scope};
+use super::{Sweep, add_to_groups, blank_groups, scope};
 use crate::measure::{Scope, measure_within};
 use crate::result::CellResult;
 
@@ -22,22 +22,24 @@ pub struct Batch {
     /// The cells of the first runs, in order, with the seeds that each has in this batch.
     cells: Vec<CellResult>,
     scopes: Vec<Scope>,
-    sides: Vec<CellResult>,
+    /// The results of each cell's groups of clients.
+    groups: Vec<Vec<CellResult>>,
 }
 
 impl Batch {
     /// Executes the runs. None if a script is invalid, which those of a [`Sweep`] never are.
     pub fn run(mut self) -> Option<Batch> {
-        self.sides = blank_sides(&self.scopes);
         for (cell, result) in self.cells.iter_mut().enumerate() {
             let mut script = result.script(0).ok()?;
             let (from, to) = result.seeds.pop()?;
+            let mut groups = blank_groups(&self.scopes, cell);
             for seed in from..to {
                 script.setup.seed = Seed(seed);
-                let (samples, sides) = measure_within(&script, scope(&self.scopes, cell));
+                let (samples, by_group) = measure_within(&script, scope(&self.scopes, cell));
                 result.add_run(seed, &samples);
-                add_sides(&mut self.sides, cell, seed, &sides);
+                add_to_groups(&mut groups, seed, &by_group);
             }
+            self.groups.push(groups);
         }
         Some(self)
     }
@@ -58,23 +60,23 @@ impl Sweep {
             let seeds = Vec::from([(seed, seed + (runs.end - first).div_ceil(count))]);
             CellResult { cell: Vec::new(), run: run.clone(), seeds, measures: Map::new() }
         });
-        let scopes =
-            runs.clone().take(self.scopes.len()).map(|it| self.scopes[(it % count) as usize]);
-        let (cells, scopes) = (cells.collect(), scopes.collect());
-        Batch { from: runs.start, to: runs.end, cells, scopes, sides: Vec::new() }
+        let cell_scope = |run| scope(&self.scopes, (run % count) as usize);
+        let scopes = runs.clone().take(self.scopes.len()).map(cell_scope).collect();
+        Batch { from: runs.start, to: runs.end, cells: cells.collect(), scopes, groups: Vec::new() }
     }
 
     /// Adds the executed batches that are next in order, and leaves later ones in `finished`.
     pub fn add(&mut self, finished: &mut Vec<Batch>) {
         let count = self.results.len() as u64;
         while let Some(next) = finished.iter().position(|batch| batch.from == self.runs()) {
-            let Batch { from, to, cells, sides, .. } = finished.swap_remove(next);
-            for (run, result) in (from..).zip(&cells) {
+            let Batch { from, to, cells, groups, .. } = finished.swap_remove(next);
+            for ((run, result), groups) in (from..).zip(&cells).zip(&groups) {
+                let cell = (run % count) as usize;
                 // This cannot fail: no run from `from` on has been added.
-                let _ = self.results[(run % count) as usize].add(result);
-            }
-            for (index, side) in (2 * from..).zip(&sides) {
-                let _ = self.sides[(index % (2 * count)) as usize].add(side);
+                let _ = self.results[cell].add(result);
+                for (sum, group) in self.groups[cell].iter_mut().zip(groups) {
+                    let _ = sum.add(group);
+                }
             }
             (self.seed, self.cell, self.play) = (to / count, (to % count) as usize, None);
         }

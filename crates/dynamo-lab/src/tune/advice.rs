@@ -1,11 +1,13 @@
 //! The advice in words: what to choose, why, and where the model differs.
 
+use dynamo_core::Duration;
 use dynamo_sim::english;
 
 use super::figures::{KINDS, Punctuality};
+use super::inputs::millis;
 use super::{
-    CellOutcome, Configuration, Requirement, Requirements, Role, Scenario, Trial, TuneInput,
-    Tuning, systems,
+    Configuration, Requirement, Requirements, Role, Scenario, System, Trial, TuneInput, Tuning,
+    systems,
 };
 use crate::csv::decimal;
 use crate::histogram::samples_needed;
@@ -25,10 +27,6 @@ pub struct Advice {
     pub picks: Vec<Pick>,
     /// The user's candidates that are not among the picks.
     pub candidates: Vec<Pick>,
-    /// The failures of the grid.
-    pub failures: Vec<&'static str>,
-    /// Why cells can show another percentile than the chosen one.
-    pub grid_note: Option<&'static str>,
     /// What the model does differently from a real system.
     pub differences: Vec<&'static str>,
     /// What the real system needs to give the same guarantees.
@@ -36,7 +34,7 @@ pub struct Advice {
 }
 
 impl Advice {
-    /// The configurations of the grid.
+    /// The configurations of the table.
     pub fn columns(&self) -> impl Iterator<Item = &Pick> {
         self.picks.iter().chain(&self.candidates)
     }
@@ -45,11 +43,14 @@ impl Advice {
 /// A configuration of the advice, or a candidate.
 #[derive(Clone, Debug)]
 pub struct Pick {
+    pub(super) row: usize,
     /// N, R, W and the quorum mode.
     pub configuration: Configuration,
     /// Why it is shown.
     pub role: Role,
-    /// The configuration in the terms of the chosen system.
+    /// Its short name in the words of the chosen system.
+    pub name: String,
+    /// Its settings in that system.
     pub terms: String,
     /// Its latency at the target percentile, under the chosen failure. Empty until it is simulated.
     pub latency: String,
@@ -57,8 +58,6 @@ pub struct Pick {
     pub unmet: Requirements,
     /// What can go wrong, and whether that breaks a requirement.
     pub weaknesses: Vec<(String, bool)>,
-    /// What happens under each of [`Advice::failures`], once it has been simulated.
-    pub outcomes: Vec<Option<CellOutcome>>,
 }
 
 /// The most serious requirement that a row does not meet.
@@ -74,20 +73,6 @@ pub(super) fn shortfall(unmet: Requirements) -> String {
     texts.iter().find(|it| unmet.has(it.0)).map_or("Meets the requirements", |it| it.1).into()
 }
 
-impl Scenario {
-    pub(super) fn circumstance(self) -> &'static str {
-        match self {
-            Scenario::TwoDown => "with two nodes down",
-            Scenario::Partition => "in a partition",
-            Scenario::DataCentreLost => "with a data centre lost",
-            Scenario::None => "while healthy",
-            Scenario::Slow => "with a slow node",
-            Scenario::LostDisk => "after a lost disk",
-            Scenario::OneDown | Scenario::Returning => "with one node down",
-        }
-    }
-}
-
 impl Tuning {
     /// The advice, once its configurations have been simulated under the chosen failure.
     pub fn advice(&self) -> Option<Advice> {
@@ -95,7 +80,7 @@ impl Tuning {
         let picked = self.picks();
         let mut trials = Vec::new();
         for (row, _) in &picked {
-            trials.push(self.trial(*row, inputs.scenario).filter(|it| it.is_full)?);
+            trials.push(self.deciding_trial(*row).filter(|it| it.is_full)?);
         }
         let mut picks = Vec::new();
         for &(row, role) in &picked {
@@ -112,11 +97,11 @@ impl Tuning {
             let doubt = match self.punctuality(trial) {
                 // More runs cannot make up for another requirement that it breaks.
                 Punctuality::Close if !pick.unmet.is_empty() => {
-                    format!(" {} is within sampling error of the target.", pick.configuration)
+                    format!(" {} is within sampling error of the target.", pick.name)
                 }
                 Punctuality::Close => format!(
                     " This is a tie: {} is within sampling error of the target. Add more runs.",
-                    pick.configuration
+                    pick.name
                 ),
                 Punctuality::Unknown if !is_tie => format!(
                     " Too few samples to confirm the target: p{} needs {} reads and as many writes, \
@@ -130,17 +115,12 @@ impl Tuning {
             reason += &doubt;
             is_tie = true;
         }
-        let failures = inputs.failures().map(Scenario::label).collect();
-        let is_cut_short = inputs.short_percentile() < inputs.percentile;
         let mut advice = Advice {
             headline,
             reason,
             is_tie,
             picks,
             candidates,
-            failures,
-            grid_note: is_cut_short
-                .then_some("Cells show p99 where samples are too few for p99.9."),
             differences: systems::differences(inputs),
             conditions: Vec::new(),
         };
@@ -153,19 +133,19 @@ impl Tuning {
         let inputs = &self.inputs;
         let configuration = self.rows[row];
         let mut latency = String::new();
-        let mut percentile = self.common_percentile(advised);
-        if let Some(trial) = self.trial(row, inputs.scenario) {
-            percentile = percentile.min(self.common_percentile(&[trial]));
+        if let Some(trial) = self.deciding_trial(row) {
+            let percentile = self.common_percentile(advised).min(self.common_percentile(&[trial]));
             latency = self.latency(trial, percentile);
         }
         Pick {
+            row,
             configuration,
             role,
+            name: configuration.name(inputs),
             terms: configuration.terms(inputs),
             latency,
             unmet: self.unmet(row),
             weaknesses: self.weaknesses(row),
-            outcomes: inputs.failures().map(|it| self.outcome(row, it, percentile)).collect(),
         }
     }
 
@@ -186,9 +166,9 @@ impl Tuning {
 
     fn latency(&self, trial: &Trial, percentile: u64) -> String {
         let mut text = format!("p{}", decimal(percentile as f64 / 10.0));
-        // The grid has other failures, whose latencies can be very different.
-        if trial.scenario != Scenario::None {
-            text += &format!(" {}", trial.scenario.circumstance());
+        // The table has other faults, whose latencies can be very different.
+        if self.inputs.scenario != Scenario::None {
+            text += &format!(" {}", self.inputs.scenario.circumstance());
         }
         format!("{text}: {}", self.latencies(trial, percentile))
     }
@@ -235,7 +215,9 @@ impl Tuning {
                         &format!(". {share}% of {kinds} succeed within {target}\u{a0}ms {during}");
                     reason += ". Latency under other failures did not affect the choice";
                 }
-                (format!("Choose {}", picks[0].configuration), reason + ".")
+                reason += ".";
+                reason.extend(self.displaced_choice(&picks[0]));
+                (format!("Choose {}", picks[0].configuration.as_choice(inputs)), reason)
             }
         };
         reason.extend(inputs.measured_shortfall());
@@ -244,14 +226,37 @@ impl Tuning {
         {
             reason += " Sites this close can instead be racks of one data centre.";
         }
-        if picks[0].unmet.has(Requirement::Target)
-            && 8 * self.timing.disk >= inputs.target.as_micros()
-        {
-            reason += &format!(
-                " Disk time alone adds {} ms to a write.",
-                self.traffic(inputs.scenario).disk_per_write()
-            );
+        let timing = self.schedule.timing;
+        if picks[0].unmet.has(Requirement::Target) && 8 * timing.disk >= inputs.target.as_micros() {
+            // A write waits for the coordinator's disk, and then for a second replica's.
+            let disks = Duration::micros(2 * timing.disk_write(inputs.system));
+            reason += &format!(" Disk time alone adds {} ms to a write.", millis(disks));
+            if inputs.system == System::Cassandra {
+                reason += " By default, Cassandra does not wait for the disk: see the conditions.";
+            }
         }
         (headline, reason)
+    }
+
+    /// A sentence after a space, if the chosen failure rules out what would otherwise be advised.
+    fn displaced_choice(&self, advised: &Pick) -> Option<String> {
+        let inputs = &self.inputs;
+        if inputs.scenario == Scenario::None {
+            return None;
+        }
+        let row = self.leader_without_failure().filter(|row| *row != advised.row)?;
+        let displaced = self.rows[row];
+        let unmet = self.unmet(row);
+        let shortfall = if unmet.has(Requirement::Failure) {
+            "does not stay available"
+        } else if unmet.has(Requirement::Target) {
+            "misses the latency target"
+        } else if displaced.hides_keys(inputs.scenario, inputs) {
+            "does not keep every key readable"
+        } else {
+            "does not keep acknowledged writes durable"
+        };
+        let name = displaced.name_with_copies(inputs);
+        Some(format!(" {name} {shortfall} {}.", inputs.scenario.circumstance()))
     }
 }

@@ -1,4 +1,4 @@
-//! The user's own candidates. Each has a row after the Laboratory's own, even if it equals one of
+//! The user's own candidates. Each has a row after the built-in ones, even if it equals one of
 //! those, so that its trials cannot change the advice.
 
 use dynamo_core::Strictness;
@@ -13,8 +13,13 @@ impl Inputs {
         &self.candidates
     }
 
-    /// A repeated candidate counts once.
-    pub(super) fn add_candidate(&mut self, text: &str) -> Result<(), String> {
+    /// Removes a candidate.
+    pub fn remove_candidate(&mut self, candidate: Configuration) {
+        self.candidates.retain(|other| *other != candidate);
+    }
+
+    /// Adds a candidate such as `3/1/1/sloppy`. A repeated one counts once.
+    pub fn add_candidate(&mut self, text: &str) -> Result<(), String> {
         let candidate = self.read_candidate(text).map_err(|error| format!("“{text}”: {error}"))?;
         if self.candidates.contains(&candidate) {
             return Ok(());
@@ -46,20 +51,20 @@ impl Inputs {
 }
 
 impl Tuning {
-    /// Adds a candidate such as `3/1/1/sloppy`. The trials so far are kept.
-    pub fn add_candidate(&mut self, text: &str) -> Result<(), String> {
-        self.inputs.add_candidate(text)?;
+    /// Changes to inputs that differ only in their candidates, and keeps the trials. For any other
+    /// inputs, it changes nothing and returns false.
+    pub fn take_candidates_of(&mut self, inputs: &Inputs) -> bool {
+        if *inputs != (Inputs { candidates: inputs.candidates.clone(), ..self.inputs.clone() }) {
+            return false;
+        }
+        self.inputs = inputs.clone();
+        // The row of a removed candidate stays, because trials refer to rows by their index.
         for candidate in &self.inputs.candidates {
             if !self.rows[self.built_in_rows..].contains(candidate) {
                 self.rows.push(*candidate);
             }
         }
-        Ok(())
-    }
-
-    /// Removes a candidate. Its row stays, because trials refer to rows by their index.
-    pub fn remove_candidate(&mut self, candidate: Configuration) {
-        self.inputs.candidates.retain(|it| *it != candidate);
+        true
     }
 
     /// The rows of the candidates, except those that these picks already show.

@@ -6,7 +6,7 @@
 use dynamo_core::Strictness;
 
 use super::figures::Punctuality;
-use super::{Configuration, Requirement, Requirements, Scenario, Trial, Tuning};
+use super::{Configuration, Inputs, Requirement, Requirements, Scenario, Trial, Tuning};
 
 /// Why a configuration is shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -76,14 +76,13 @@ impl Tuning {
     pub(super) fn punctuality(&self, trial: &Trial) -> Punctuality {
         // Failures that the arithmetic predicts break another requirement.
         let (it, inputs) = (self.rows[trial.row], &self.inputs);
-        let counts_failures = !it.harms(trial.scenario, inputs).fails;
-        let measured = inputs.measured_punctuality(it, trial.scenario);
+        let counts_failures = !it.harms(trial.fault.effect_on(it, inputs), inputs).fails;
+        let measured = inputs.measured_punctuality(it, trial.fault.kind());
         trial.figures.punctuality(inputs.percentile, counts_failures, trial.is_full, measured)
     }
 
     pub(super) fn misses_target(&self, row: usize) -> bool {
-        let trial = self.trial(row, self.inputs.scenario);
-        trial.is_some_and(|it| self.punctuality(it) == Punctuality::Misses)
+        self.deciding_trial(row).is_some_and(|it| self.punctuality(it) == Punctuality::Misses)
     }
 
     /// A row that has not been simulated is assumed to meet the target.
@@ -159,6 +158,20 @@ impl Tuning {
         self.best(&|_, it| Some([it.unmet(&self.inputs).0.into(), 0, 0, 0])).unwrap_or(0)
     }
 
+    /// The row that would lead if no failure were chosen, unless that one misses a requirement too.
+    pub(super) fn leader_without_failure(&self) -> Option<usize> {
+        let healthy = Tuning {
+            inputs: Inputs { scenario: Scenario::None, ..self.inputs.clone() },
+            schedule: self.schedule.clone(),
+            rows: self.rows.clone(),
+            built_in_rows: self.built_in_rows,
+            trials: Vec::new(),
+            stage: (Vec::new(), false),
+        };
+        let row = healthy.leader_by_arithmetic();
+        healthy.unmet(row).is_empty().then_some(row)
+    }
+
     /// The advice if no row does better than `safest`. Where that misses the target, a row that
     /// waits less for other sites is closer to it, and both are shown.
     fn closest(&self, safest: usize) -> Vec<(usize, Role)> {
@@ -202,10 +215,7 @@ impl Tuning {
                 picks.push((row, role));
             }
         };
-        if self
-            .trial(first, inputs.scenario)
-            .is_some_and(|it| self.punctuality(it) == Punctuality::Close)
-        {
+        if self.deciding_trial(first).is_some_and(|it| self.punctuality(it) == Punctuality::Close) {
             let next =
                 self.best(&|row, _| (row != first && self.unmet(row).is_empty()).then_some([0; 4]));
             add(next, &|_| Role::Tied);
@@ -249,7 +259,7 @@ impl Tuning {
 
     pub(super) fn verdict(&self, trial: &Trial, role: Option<Role>) -> Rating {
         match (self.punctuality(trial), role) {
-            _ if self.rows[trial.row].harms(trial.scenario, &self.inputs).fails => {
+            _ if self.rows[trial.row].harms(self.inputs.scenario, &self.inputs).fails => {
                 Rating::Unavailable
             }
             (Punctuality::Misses, _) => Rating::TooSlow,

@@ -4,7 +4,8 @@ use std::fmt::Display;
 
 use dynamo_sim::english;
 
-use super::inputs::Inputs;
+use super::workload::large_count;
+use super::{Inputs, NamedFault};
 use crate::histogram::{Histogram, Point, SampleRun, samples_needed, share_range};
 use crate::measure::Measure;
 use crate::picture::significant;
@@ -31,7 +32,13 @@ pub struct Figure {
 #[derive(Clone, Debug)]
 pub struct Figures {
     /// Read and write latency at the target percentile, failed requests, stale reads, lost writes.
+    /// The last two are the shares that `sweep` writes to a CSV file.
     pub columns: [Figure; 5],
+    /// The stale reads among all successful ones. Most keys of a large workload are never written in
+    /// a short run, so a share of the reads of written keys would overstate it.
+    stale_of_all_reads: Figure,
+    /// The writes that one such fault loses, however long the workload goes on.
+    pub(super) lost_per_run: Figure,
     /// The median read and write latency.
     pub medians: [Figure; 2],
     /// The number of failed requests, stale reads and lost writes.
@@ -77,7 +84,15 @@ impl Figures {
             rate(harms[2], took[1].total()),
         ];
         let medians = [latency(&took[0], 500), latency(&took[1], 500)];
-        Figures { columns, medians, harms, requests, missed }
+        let stale_of_all_reads = rate(harms[1], took[0].total());
+        let lost_per_run = mean_count(harms[2], result.runs());
+        Figures { columns, stale_of_all_reads, lost_per_run, medians, harms, requests, missed }
+    }
+
+    /// The columns as the page and the terminal show them.
+    pub fn shown(&self) -> [&Figure; 5] {
+        let [reads, writes, failed, ..] = &self.columns;
+        [reads, writes, failed, &self.stale_of_all_reads, &self.lost_per_run]
     }
 
     /// Whether the harm of this column occurred: [`FAILED`], [`STALE`] or [`LOST`].
@@ -121,6 +136,48 @@ impl Figures {
     }
 }
 
+/// The figures of the isolated clients, who are the last group, and of all others.
+pub(super) fn of_sides(
+    fault: NamedFault,
+    groups: &[CellResult],
+    inputs: &Inputs,
+) -> Vec<(&'static str, Figures)> {
+    let (Some(names), Some((isolated, others))) = (fault.sides(inputs), groups.split_last()) else {
+        return Vec::new();
+    };
+    let mut together = CellResult { seeds: isolated.seeds.clone(), ..CellResult::default() };
+    for (measure, histogram) in others.iter().flat_map(|group| group.measures.iter()) {
+        together.measures.entry(*measure).or_default().add(histogram);
+    }
+    names.into_iter().zip([isolated, &together].map(|side| Figures::of(side, inputs))).collect()
+}
+
+/// How often something happens in a run, with the score interval of a Poisson count.
+fn mean_count(count: u64, runs: u64) -> Figure {
+    const Z: f64 = 1.96;
+    if runs == 0 {
+        return without_estimate(0);
+    }
+    let middle = count as f64 + Z * Z / 2.0;
+    let half = Z * libm::sqrt(count as f64 + Z * Z / 4.0);
+    let [value, low, high] =
+        [count as f64, middle - half, middle + half].map(|total| total / runs as f64);
+    // A few cases do not support a second digit.
+    let show = |mean: f64| significant(mean, if count < 10 && mean < 1.0 { 1 } else { 2 });
+    let (text, uncertainty) = match count {
+        0 => ("none observed".to_string(), format!("in {}", large_count(runs, "run"))),
+        _ => (show(value), interval(show(low), show(high))),
+    };
+    Figure {
+        value: Some(value),
+        low: Some(low),
+        high: Some(high),
+        samples: runs,
+        text,
+        uncertainty,
+    }
+}
+
 fn without_estimate(samples: u64) -> Figure {
     let (text, uncertainty) = match samples {
         0 => ("–", String::new()),
@@ -129,7 +186,7 @@ fn without_estimate(samples: u64) -> Figure {
     Figure { samples, text: text.to_string(), uncertainty, ..Figure::default() }
 }
 
-fn latency(took: &Histogram, thousandths: u64) -> Figure {
+pub(super) fn latency(took: &Histogram, thousandths: u64) -> Figure {
     let samples = took.total();
     let estimate = took.estimate(thousandths).zip(took.percentile_range(thousandths));
     let Some((point, (low, high))) = estimate else { return without_estimate(samples) };
@@ -166,7 +223,7 @@ fn rate(hits: u64, samples: u64) -> Figure {
 }
 
 /// A percentile of the slower kind of request, in microseconds, and a request that took as long.
-fn tail(result: &CellResult, percentile: u64) -> Option<(u64, SampleRun)> {
+pub(super) fn tail(result: &CellResult, percentile: u64) -> Option<(u64, SampleRun)> {
     let [reads, writes] = KINDS.map(|kind| {
         let point = result.of(kind).estimate(percentile)?;
         Some((point.value?, point.example))

@@ -2,92 +2,26 @@
 
 use std::fmt::Display;
 
-use dynamo_core::{Duration, Strictness, Zone};
-use dynamo_sim::latency::{Latency, Model};
-use dynamo_sim::randomness::Seed;
+use dynamo_core::{Duration, Strictness};
+use dynamo_sim::english;
 use dynamo_sim::rate::Rate;
 use dynamo_sim::script::{MAX_NODES, Workload, ZoneDelay, ZoneDelays};
 use dynamo_sim::time::duration;
-use dynamo_sim::{Command, Script, View, english};
 use strum::{EnumString, IntoStaticStr, VariantArray};
 
-use super::{Configuration, Requirement, Requirements, parse};
+use super::{Configuration, Requirement, Requirements, Scenario, parse};
 use crate::csv::decimal;
 use crate::data_centres::{Geography, MAX_DELAY};
-use crate::histogram::{Histogram, SampleRun};
 
 pub(super) const MAX_DATA_CENTRES: u16 = 5;
 const DEFAULT_DELAY: Duration = Duration::millis(40);
 /// With these, the scaled timeouts stay below the simulator's limit of a minute.
 pub(super) const MAX_LATENCY: Duration = Duration::seconds(2);
-const MAX_DISK: Duration = Duration::millis(100);
+pub(super) const MAX_DISK: Duration = Duration::millis(100);
 const MAX_TARGET: Duration = Duration::seconds(60);
-
-/// What fails.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr)]
-#[strum(serialize_all = "kebab-case")]
-pub enum Scenario {
-    /// Nothing.
-    None,
-    /// The last node crashes.
-    OneDown,
-    /// Two nodes that share keys crash.
-    TwoDown,
-    /// The last data centre, or else a minority of the nodes, is cut off with its clients.
-    Partition,
-    /// The nodes of the last data centre are destroyed, and its clients fail over.
-    DataCentreLost,
-    /// The last node crashes and restarts.
-    Returning,
-    /// The last node loses its disk just after it has acknowledged a write, and restarts.
-    LostDisk,
-    /// The last node becomes slow.
-    Slow,
-}
-
-impl Scenario {
-    /// The failures that a user can require a configuration to survive.
-    pub const CHOICES: [Scenario; 5] = [
-        Scenario::None,
-        Scenario::OneDown,
-        Scenario::TwoDown,
-        Scenario::Partition,
-        Scenario::DataCentreLost,
-    ];
-
-    /// The failure's name in links and options.
-    pub fn name(self) -> &'static str {
-        self.into()
-    }
-
-    /// The failure's label in the list of choices.
-    pub fn choice_label(self) -> &'static str {
-        if self == Scenario::None { "None" } else { self.label() }
-    }
-
-    /// Its heading in the grid.
-    pub(super) fn label(self) -> &'static str {
-        match self {
-            Scenario::None => "Healthy",
-            Scenario::OneDown => "One node down",
-            Scenario::TwoDown => "Two nodes down",
-            Scenario::Partition => "Network partition",
-            Scenario::DataCentreLost => "Data centre lost",
-            Scenario::Returning => "Node down and back",
-            Scenario::LostDisk => "Lost disk",
-            Scenario::Slow => "Slow node",
-        }
-    }
-
-    /// The names of the isolated clients and of the others.
-    pub(super) fn sides(self, data_centres: u16) -> [&'static str; 2] {
-        match self {
-            Scenario::DataCentreLost => ["Failed-over clients", "Other clients"],
-            _ if data_centres > 1 => ["Cut-off data centre", "Other clients"],
-            _ => ["Cut-off clients", "Other clients"],
-        }
-    }
-}
+const MAX_TIMEOUT: Duration = Duration::seconds(60);
+const DEFAULT_KEYS: u16 = 100;
+const MAX_RUNS: u32 = 1_000_000;
 
 /// The database that the advice is for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, VariantArray, IntoStaticStr)]
@@ -128,6 +62,9 @@ pub enum TuneInput {
     Median,
     P99,
     Reads,
+    Rate,
+    Keys,
+    Timeout,
     Failure,
     Target,
     Percentile,
@@ -140,6 +77,8 @@ pub enum TuneInput {
     WriteP99,
     #[strum(serialize = "candidate")]
     Candidates,
+    Runs,
+    Seed,
 }
 
 impl TuneInput {
@@ -159,6 +98,9 @@ impl TuneInput {
             TuneInput::Median => "p50 (ms)",
             TuneInput::P99 => "p99 (ms)",
             TuneInput::Reads => "Reads (%)",
+            TuneInput::Rate => "Requests/s",
+            TuneInput::Keys => "Keys",
+            TuneInput::Timeout => "Timeout (ms)",
             TuneInput::Failure => "Failure",
             TuneInput::Target => "Target (ms)",
             TuneInput::Percentile => "Percentile",
@@ -169,6 +111,8 @@ impl TuneInput {
             TuneInput::WriteMedian => "Write p50 (ms)",
             TuneInput::WriteP99 => "Write p99 (ms)",
             TuneInput::Candidates => "Candidates",
+            TuneInput::Runs => "Runs",
+            TuneInput::Seed => "First seed",
         }
     }
 }
@@ -179,20 +123,25 @@ pub struct Inputs {
     pub(super) nodes: u16,
     pub(super) data_centres: u16,
     /// The names of the first data centres. The others are numbered.
-    names: Vec<String>,
+    pub(super) names: Vec<String>,
     /// Added to each message between data centres, unless `delays` lists their pair.
-    delay: Duration,
-    delays: ZoneDelays,
+    pub(super) delay: Duration,
+    pub(super) delays: ZoneDelays,
     /// Of one message in one direction, or of a read if `measured_at` is set.
     pub(super) median: Duration,
     pub(super) p99: Duration,
     pub(super) reads: Rate,
+    /// Requests per second, if the user has entered them.
+    pub(super) entered_rate: Option<u16>,
+    pub(super) keys: u16,
+    /// How long a client waits, if the user has entered that.
+    pub(super) entered_timeout: Option<Duration>,
     pub(super) scenario: Scenario,
     pub(super) target: Duration,
     /// In thousandths.
     pub(super) percentile: u64,
     pub(super) system: System,
-    required: Requirements,
+    pub(super) required: Requirements,
     /// One write to disk.
     pub(super) disk: Duration,
     /// The configuration at which the latencies of requests were measured.
@@ -201,6 +150,10 @@ pub struct Inputs {
     pub(super) write_p99: Option<Duration>,
     /// The user's own configurations, to compare with the advice.
     pub(super) candidates: Vec<Configuration>,
+    /// The runs of a full trial, if the user has chosen them.
+    pub(super) runs: Option<u32>,
+    /// The seed of the first run of each trial.
+    pub(super) first_seed: u32,
 }
 
 impl Default for Inputs {
@@ -215,6 +168,9 @@ impl Default for Inputs {
             median: Duration::millis(4),
             p99: Duration::millis(15),
             reads: Workload::default().reads,
+            entered_rate: None,
+            keys: DEFAULT_KEYS,
+            entered_timeout: None,
             scenario: Scenario::None,
             target: Duration::millis(300),
             percentile: 999,
@@ -228,6 +184,8 @@ impl Default for Inputs {
             write_median: None,
             write_p99: None,
             candidates: Vec::new(),
+            runs: None,
+            first_seed: 0,
         }
     }
 }
@@ -251,10 +209,7 @@ impl Inputs {
     }
 
     fn set(&mut self, input: TuneInput, text: &str) -> Result<(), String> {
-        let count = |most: u16| {
-            let count = text.parse().ok().filter(|count| (1..=most).contains(count));
-            count.ok_or_else(|| format!("Enter a whole number from 1 to {most}."))
-        };
+        let count = |most: u16| parse::whole_number(text, 1, most.into()).map(|count| count as u16);
         let time = |least, most| parse::time_between(text, Duration::micros(least), most);
         let optional = || (!text.is_empty()).then(|| time(1, MAX_LATENCY)).transpose();
         match input {
@@ -267,6 +222,15 @@ impl Inputs {
             TuneInput::P99 => self.p99 = time(1, MAX_LATENCY)?,
             TuneInput::Target => self.target = time(1, MAX_TARGET)?,
             TuneInput::Disk => self.disk = time(1, MAX_DISK)?,
+            TuneInput::Rate if text.is_empty() => self.entered_rate = None,
+            TuneInput::Rate => self.entered_rate = Some(count(Workload::MAX_RATE)?),
+            TuneInput::Keys => self.keys = count(Workload::MAX_KEYS)?,
+            TuneInput::Timeout if text.is_empty() => self.entered_timeout = None,
+            TuneInput::Timeout => self.entered_timeout = Some(time(1, MAX_TIMEOUT)?),
+            TuneInput::Runs if text.is_empty() => self.runs = None,
+            TuneInput::Runs => self.runs = Some(parse::whole_number(text, 1, MAX_RUNS)?),
+            TuneInput::Seed if text.is_empty() => self.first_seed = 0,
+            TuneInput::Seed => self.first_seed = parse::whole_number(text, 0, u32::MAX)?,
             TuneInput::WriteMedian => self.write_median = optional()?,
             TuneInput::WriteP99 => self.write_p99 = optional()?,
             TuneInput::MeasuredAt if text.is_empty() => self.measured_at = None,
@@ -361,27 +325,6 @@ impl Inputs {
         }
     }
 
-    fn least_nodes(scenario: Scenario) -> u16 {
-        match scenario {
-            Scenario::None => 1,
-            Scenario::TwoDown => 3,
-            _ => 2,
-        }
-    }
-
-    /// Whether anything is left of the cluster after this failure.
-    pub(super) fn allows(&self, scenario: Scenario) -> bool {
-        self.nodes >= Inputs::least_nodes(scenario)
-            && (scenario != Scenario::DataCentreLost || self.data_centres > 1)
-    }
-
-    /// The failures of the grid.
-    pub(super) fn failures(&self) -> impl Iterator<Item = Scenario> {
-        use Scenario::{DataCentreLost, LostDisk, Partition, Returning, Slow, TwoDown};
-        let all = [Scenario::None, Returning, LostDisk, Slow, TwoDown, Partition, DataCentreLost];
-        all.into_iter().filter(|it| self.allows(*it))
-    }
-
     /// The percentile of the short trials, which have too few samples for p99.9.
     pub(super) fn short_percentile(&self) -> u64 {
         self.percentile.min(990)
@@ -425,7 +368,7 @@ impl Inputs {
     }
 
     fn contradiction(&self) -> Option<(TuneInput, String)> {
-        let least_nodes = Inputs::least_nodes(self.scenario);
+        let least_nodes = self.scenario.least_nodes();
         if self.p99 < self.median {
             Some((TuneInput::P99, below_median(millis(self.p99), millis(self.median))))
         } else if self.data_centres > self.nodes {
@@ -464,6 +407,12 @@ impl Inputs {
             TuneInput::Median => millis(self.median),
             TuneInput::P99 => millis(self.p99),
             TuneInput::Reads => decimal(self.read_share() * 100.0),
+            TuneInput::Rate => self.entered_rate.map(|rate| rate.to_string()).unwrap_or_default(),
+            TuneInput::Keys => self.keys.to_string(),
+            TuneInput::Timeout => self.entered_timeout.map(millis).unwrap_or_default(),
+            TuneInput::Runs => self.runs.map(|runs| runs.to_string()).unwrap_or_default(),
+            TuneInput::Seed if self.first_seed == 0 => String::new(),
+            TuneInput::Seed => self.first_seed.to_string(),
             TuneInput::Failure => self.scenario.name().into(),
             TuneInput::Target => millis(self.target),
             TuneInput::Percentile => decimal(self.percentile as f64 / 10.0),
@@ -483,6 +432,12 @@ impl Inputs {
     pub(super) fn read_share(&self) -> f64 {
         // A rate has the six decimals of a time in seconds. A float parser would enlarge the page.
         duration(&format!("{}s", self.reads)).map_or(0.0, |it| it.as_micros() as f64 / 1e6)
+    }
+
+    /// These inputs with another number of runs for a full trial.
+    #[must_use]
+    pub fn with_runs(self, runs: u64) -> Inputs {
+        Inputs { runs: Some(runs.clamp(1, MAX_RUNS.into()) as u32), ..self }
     }
 
     /// The fragment of a link: `tune&nodes=5&...`.
@@ -511,71 +466,6 @@ impl Inputs {
         }
         Some(Inputs::read(&texts).map_err(|(input, error)| format!("{}: {error}", input.name())))
     }
-
-    /// The cluster of a run at the time of this view, with requirements that it can meet. A fault in
-    /// the run is no requirement; the grid shows every failure.
-    pub fn of(script: &Script, view: &View) -> Inputs {
-        let mut inputs = Inputs::default();
-        let members = view.ring.members();
-        let mut zones: Vec<&Zone> = Vec::new();
-        for member in members {
-            if !zones.contains(&&member.zone) {
-                zones.push(&member.zone);
-            }
-        }
-        inputs.nodes = members.len() as u16;
-        inputs.data_centres = MAX_DATA_CENTRES.min(zones.len() as u16);
-        let [median, p99] = quantiles(view.settings.latency);
-        (inputs.median, inputs.p99) = (median.min(MAX_LATENCY), p99.min(MAX_LATENCY));
-        inputs.disk = quantiles(script.setup.disk_write)[0].clamp(Duration::micros(1), MAX_DISK);
-        if zones.len() > 1 {
-            inputs.copy_geography(&zones[..inputs.data_centres.into()], view);
-        }
-        for line in &script.lines {
-            if let Command::Workload(workload) = &line.command {
-                inputs.reads = workload.reads;
-            }
-        }
-        // Most of the grid cannot show p99.9.
-        inputs.percentile = 990;
-        let wan = inputs.geography().longest_delay().as_micros();
-        let slowest = 10 * inputs.p99.as_micros() + 4 * (wan + inputs.disk.as_micros());
-        inputs.target = inputs.target.max(Duration::micros(slowest.next_multiple_of(100_000)));
-        inputs.required = (inputs.required)
-            .with(Requirement::Durable, inputs.nodes > 1)
-            .with(Requirement::Available, inputs.nodes > 2);
-        // "What can go wrong?" has no answers for zones, so the cluster's own quorum gets a column.
-        let mode = view.settings.strictness;
-        if zones.len() > 1 && !matches!(mode, Strictness::Primaries(_)) {
-            let (n, r, w) = view.quorum().into();
-            let own = Configuration { n, r, w, mode };
-            // The model lacks some, such as a local quorum with unequal zones.
-            inputs.add_candidate(&own.text()).ok();
-        }
-        inputs
-    }
-
-    /// Takes the names and the delays of a run's zones. A latency distribution across zones counts
-    /// as a delay.
-    fn copy_geography(&mut self, zones: &[&Zone], view: &View) {
-        let near = quantiles(view.settings.latency)[0];
-        let far = view.settings.zone_latency.map_or(near, |latency| quantiles(latency)[0]);
-        let delay = |one, other| {
-            let total = view.links.delay_between(one, other).as_micros() + far.as_micros();
-            MAX_DELAY.min(Duration::micros(total.saturating_sub(near.as_micros())))
-        };
-        self.names = zones.iter().map(ToString::to_string).collect();
-        self.delay = delay(zones[0], zones[1]);
-        let mut delays = ZoneDelays::default();
-        for (index, one) in zones.iter().enumerate() {
-            for other in &zones[index + 1..] {
-                delays.set(one.as_str(), other.as_str(), delay(one, other));
-            }
-        }
-        if delays.pairs().iter().any(|pair| pair.delay != self.delay) {
-            self.delays = delays;
-        }
-    }
 }
 
 /// The name of a data centre that the user has not named.
@@ -585,26 +475,6 @@ fn numbered(index: usize) -> String {
 
 pub(super) fn millis(time: Duration) -> String {
     decimal(time.as_micros() as f64 / 1_000.0)
-}
-
-/// The median and the 99th percentile. Those of other distributions are estimated from a sample.
-pub(crate) fn quantiles(latency: Latency) -> [Duration; 2] {
-    match latency {
-        Latency { body: Model::Lognormal { median, p99 }, tail: None } => [median, p99],
-        Latency { body: Model::Constant(delay), tail: None } => [delay; 2],
-        _ => {
-            let mut delays = Histogram::default();
-            for event in 0..4_000_u32 {
-                let delay = latency.sample(Seed(0).draw("quantiles", &event));
-                delays.count(Some(delay.as_micros()), SampleRun { seed: 0, event });
-            }
-            [500, 990].map(|thousandths| {
-                let micros = delays.percentile(thousandths).and_then(|it| it.value).unwrap_or(1);
-                let unit = 10_u64.pow(micros.max(10).ilog10() - 1);
-                Duration::micros(((micros + unit / 2) / unit * unit).max(1))
-            })
-        }
-    }
 }
 
 fn below_median(p99: impl Display, median: impl Display) -> String {

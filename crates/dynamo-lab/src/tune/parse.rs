@@ -1,6 +1,7 @@
 //! Reads inputs as people and monitoring tools write them.
 
 use dynamo_core::{Duration, Strictness};
+use dynamo_sim::english;
 use dynamo_sim::script::ZoneDelays;
 use dynamo_sim::time::duration;
 
@@ -19,6 +20,16 @@ pub(super) fn with_point(text: &str) -> Result<String, String> {
         }
         _ => Ok(format!("{whole}.{rest}")),
     }
+}
+
+/// A whole number between two inclusive bounds, which may have commas between its thousands.
+pub(super) fn whole_number(text: &str, least: u32, most: u32) -> Result<u32, String> {
+    let number = text.replace(',', "").parse::<u32>().ok();
+    let is_as_written = |number: &u32| !text.contains(',') || english::thousands(*number) == text;
+    let number = number.filter(is_as_written).filter(|number| (least..=most).contains(number));
+    number.ok_or_else(|| {
+        format!("Enter a whole number from {least} to {}.", english::thousands(most))
+    })
 }
 
 /// A time between two inclusive bounds. The error says what to enter.

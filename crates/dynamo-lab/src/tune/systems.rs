@@ -55,7 +55,7 @@ impl Configuration {
     /// The configuration as Riak's bucket properties, or as Cassandra's replication factor and
     /// consistency levels.
     pub(super) fn terms(self, inputs: &Inputs) -> String {
-        let Configuration { n, r, w, mode } = self;
+        let Configuration { r, w, mode, .. } = self;
         let (counted, is_local) = (self.counted(inputs), mode == Strictness::Local);
         if inputs.system == System::Dynamo {
             let is_sloppy = mode == Strictness::Sloppy;
@@ -74,35 +74,88 @@ impl Configuration {
             // Riak has no local quorum; it replicates between separate clusters.
             return text + if is_local { ", one cluster per data centre" } else { "" };
         }
+        match self.levels(inputs) {
+            Ok([read, write]) => {
+                format!(
+                    "RF={}{}, read {read}, write {write}",
+                    self.rf(inputs),
+                    self.rf_scope(inputs)
+                )
+            }
+            Err(why_not) => why_not,
+        }
+    }
+
+    /// Cassandra's consistency levels of reads and of writes, or why it has none for this.
+    fn levels(self, inputs: &Inputs) -> Result<[&'static str; 2], String> {
+        let Configuration { n, r, w, mode } = self;
         if mode == Strictness::Sloppy {
-            return "Cassandra has no sloppy quorum.".into();
+            return Err("Cassandra has no sloppy quorum.".into());
         }
         if u16::from(n) % inputs.data_centres != 0 {
-            return format!(
-                "No RF per data centre gives {} in all.",
-                english::counted(n, "replica")
-            );
+            let replicas = english::counted(n, "replica");
+            return Err(format!("No RF per data centre gives {replicas} in all."));
         }
-        let [read, write] = [r, w].map(|count| match count {
-            1 if is_local => Some("LOCAL_ONE"),
-            _ if is_local => (count == counted / 2 + 1).then_some("LOCAL_QUORUM"),
-            1 => Some("ONE"),
-            _ if count == n => Some("ALL"),
-            _ if count == n / 2 + 1 => Some("QUORUM"),
-            2 => Some("TWO"),
-            3 => Some("THREE"),
-            _ => None,
-        });
-        let (Some(read), Some(write)) = (read, write) else {
-            let count = if read.is_none() { r } else { w };
-            return format!("Cassandra has no level for {count} of {counted} replicas.");
+        let counted = self.counted(inputs);
+        let is_local = mode == Strictness::Local;
+        let level = |count: u8| match count {
+            1 if is_local => Ok("LOCAL_ONE"),
+            _ if is_local && count == counted / 2 + 1 => Ok("LOCAL_QUORUM"),
+            1 => Ok("ONE"),
+            _ if !is_local && count == n => Ok("ALL"),
+            _ if !is_local && count == n / 2 + 1 => Ok("QUORUM"),
+            2 if !is_local => Ok("TWO"),
+            3 if !is_local => Ok("THREE"),
+            _ => Err(format!("Cassandra has no level for {count} of {counted} replicas.")),
         };
-        let scope = match inputs.data_centres {
+        Ok([level(r)?, level(w)?])
+    }
+
+    /// What the replication factor applies to, after a space. Empty in a single data centre.
+    fn rf_scope(self, inputs: &Inputs) -> String {
+        match inputs.data_centres {
             1 => String::new(),
             racks if self.uses_racks(inputs) => format!(" in one data centre with {racks} racks"),
             _ => " per data centre".into(),
+        }
+    }
+
+    /// The levels, if the chosen system has them and they can express this configuration.
+    fn levels_of_system(self, inputs: &Inputs) -> Option<[&'static str; 2]> {
+        self.levels(inputs).ok().filter(|_| inputs.system == System::Cassandra)
+    }
+
+    /// Its short name in the words of the chosen system: `QUORUM`, or `N=3 R=2 W=2 strict`.
+    pub fn name(self, inputs: &Inputs) -> String {
+        match self.levels_of_system(inputs) {
+            Some([read, write]) if read == write => read.into(),
+            Some([read, write]) => format!("Read {read}, write {write}"),
+            None => self.to_string(),
+        }
+    }
+
+    /// How many copies of a key it stores: `3 copies`.
+    pub(super) fn copies(self) -> String {
+        english::counted_as(self.n, "copy", "copies")
+    }
+
+    /// A name that tells it from every other configuration: `QUORUM with 3 copies`.
+    pub fn name_with_copies(self, inputs: &Inputs) -> String {
+        match self.levels_of_system(inputs) {
+            Some(_) => format!("{} with {}", self.name(inputs), self.copies()),
+            None => self.to_string(),
+        }
+    }
+
+    /// What follows "Choose" in the headline.
+    pub(super) fn as_choice(self, inputs: &Inputs) -> String {
+        let levels = match self.levels_of_system(inputs) {
+            Some([read, write]) if read == write => format!("{read} for reads and writes"),
+            Some([read, write]) => format!("{read} for reads and {write} for writes"),
+            None => return self.to_string(),
         };
-        format!("RF={}{scope}, read {read}, write {write}", self.rf(inputs))
+        let replicas = english::counted(self.rf(inputs), "replica");
+        format!("{levels}, with {replicas}{}", self.rf_scope(inputs))
     }
 }
 
@@ -110,7 +163,7 @@ fn applicable(notes: &[(bool, &'static str)]) -> Vec<&'static str> {
     notes.iter().filter(|it| it.0).map(|it| it.1).collect()
 }
 
-/// What the real system needs to give the guarantees of the configurations in the grid.
+/// What the real system needs to give the guarantees of the configurations in the table.
 pub(super) fn conditions(inputs: &Inputs, advice: &Advice) -> Vec<&'static str> {
     let any =
         |test: &dyn Fn(Configuration) -> bool| advice.columns().any(|it| test(it.configuration));
@@ -120,6 +173,13 @@ pub(super) fn conditions(inputs: &Inputs, advice: &Advice) -> Vec<&'static str> 
             is_cassandra,
             "Fresh reads need synchronized clocks: the highest timestamp wins, so a clock that is \
              ahead can hide a later write. The model uses version vectors.",
+        ),
+        (
+            is_cassandra,
+            "The model flushes a write before it acknowledges it. By default, Cassandra does not \
+             wait for that: it syncs its commit log every 10 s, so a power failure of a key’s \
+             replicas can lose the writes of those seconds. For that default, enter the time of a \
+             write to memory, such as 0.05 ms, as the disk’s time.",
         ),
         (
             is_cassandra && inputs.data_centres > 1,

@@ -4,7 +4,7 @@ use dynamo_core::Strictness;
 use dynamo_sim::english;
 
 use super::figures::{FAILED, LOST, Punctuality, STALE};
-use super::{Configuration, Inputs, Requirement, Scenario, Tuning};
+use super::{Configuration, Inputs, Requirement, Scenario, Trial, Tuning};
 
 const LOW_RF: &str = "ScyllaDB advises against an RF below 3 in any data centre.";
 
@@ -51,8 +51,14 @@ impl Tuning {
         weaknesses
     }
 
+    /// The most precise trial of a row under each case of a failure.
+    fn trials_under(&self, row: usize, scenario: Scenario) -> impl Iterator<Item = &Trial> {
+        let faults = self.inputs.faults().filter(move |fault| fault.kind() == scenario);
+        faults.filter_map(move |fault| Some(&self.trials[self.trial_index(row, fault)?]))
+    }
+
     fn has_observed(&self, row: usize, scenario: Scenario, column: usize) -> bool {
-        self.trial(row, scenario).is_some_and(|trial| trial.figures.has_observed(column))
+        self.trials_under(row, scenario).any(|trial| trial.figures.has_observed(column))
     }
 
     /// A claim followed by the failures under which it holds, if there are any.
@@ -117,8 +123,8 @@ impl Tuning {
 
     fn missed_target(&self, row: usize) -> Option<String> {
         let misses = |scenario| {
-            let trial = self.trial(row, scenario);
-            trial.is_some_and(|trial| self.punctuality(trial) == Punctuality::Misses)
+            self.trials_under(row, scenario)
+                .any(|trial| self.punctuality(trial) == Punctuality::Misses)
         };
         // No failure is to blame then, and a list would name nearly all of them.
         if misses(Scenario::None) && misses(self.inputs.scenario) {

@@ -1,15 +1,13 @@
 //! The advice of "Choose N, R and W", against what an experienced operator would say and against
 //! scripts that aim at each guarantee.
 
-use dynamo_check::audit::{Anomaly, Audit};
 use dynamo_core::{Key, Strictness};
 use dynamo_lab::measure::Measure;
 use dynamo_lab::result::CellResult;
 use dynamo_lab::tune::{
-    Advice, Configuration, Depth, Inputs, Rating, Requirement, Role, Tone, TuneInput, Tuning,
+    Advice, Configuration, Depth, Inputs, Rating, Requirement, Role, TuneInput, Tuning,
 };
-use dynamo_sim::trace::{Ended, EventId};
-use dynamo_sim::{Run, Script, TraceEvent};
+use dynamo_sim::{Run, Script};
 
 use super::tune::{inputs, tuned, tuned_from};
 
@@ -281,48 +279,6 @@ fn the_differences_of_the_model_are_real_and_named_and_do_not_count_against_cass
                 && advice.differences[1].contains("WAN")
         );
     }
-}
-
-#[test]
-fn each_cell_has_a_run_that_shows_its_subject() {
-    let mut tones = Vec::new();
-    for (text, failures) in [("nodes=3&failure=partition", 6), (TWO_CENTRES, 7)] {
-        let tuning = tuned(&format!("{text}&percentile=95"), 1, Depth::Grid);
-        for pick in tuning.advice().expect(text).picks {
-            assert_eq!(pick.outcomes.len(), failures);
-            for outcome in pick.outcomes.into_iter().map(|it| it.expect("a cell")) {
-                let example = outcome.example.expect("an example");
-                let script =
-                    tuning.trials()[outcome.trial].result.script(example.seed).expect("a script");
-                let mut run = Run::begin(script.clone());
-                run.approach(dynamo_sim::Time(u64::MAX), example.event as usize + 1);
-                let mut audit = Audit::new(&script.setup);
-                audit.follow(run.trace());
-                let event = EventId(example.event);
-                let flags: Vec<_> = audit.flags().iter().filter(|it| it.event == event).collect();
-                let shown = match &run.trace().get(event).expect("an event").event {
-                    _ if flags.iter().any(|it| it.anomaly == Anomaly::LostWrite) => Tone::Lost,
-                    _ if flags.iter().any(|it| it.is_stale) => Tone::Stale,
-                    TraceEvent::OperationEnded {
-                        ended: Ended::Failed(_) | Ended::Unknown(_),
-                        ..
-                    } => Tone::Failed,
-                    _ if matches!(outcome.tone, Tone::Possible | Tone::Slow) => outcome.tone,
-                    _ => Tone::Holds,
-                };
-                let has_worse = matches!(outcome.tone, Tone::Lost | Tone::Failed);
-                let is_remote = outcome.detail.contains("across") && !has_worse;
-                let subject = if is_remote { Tone::Stale } else { outcome.tone };
-                assert_eq!(shown, subject, "{text}, {}: {outcome:?}", pick.configuration);
-                tones.push(shown);
-            }
-        }
-    }
-    assert!(
-        [Tone::Holds, Tone::Possible, Tone::Slow, Tone::Stale, Tone::Failed, Tone::Lost]
-            .iter()
-            .all(|it| tones.contains(it))
-    );
 }
 
 /// The requirements that scripts aimed at them break. `setup` has evenly spaced keys, and the same

@@ -1,6 +1,6 @@
 //! The user's own candidates in "Choose N, R and W".
 
-use dynamo_lab::tune::{Depth, Inputs, Requirement, TuneInput, Tuning};
+use dynamo_lab::tune::{Aspect, Depth, Inputs, Requirement, TuneInput, Tuning};
 
 use super::advice::advice;
 use super::tune::{inputs, simulate, tuned};
@@ -25,14 +25,15 @@ fn a_candidate_is_judged_and_leaves_the_advice_as_it_is() {
 fn a_candidate_has_the_figures_of_the_same_row_and_is_listed_once() {
     let own = tuned(SMALL, 1, Depth::All);
     let with = tuned(&format!("{SMALL}&candidate=3/1/1,1/1/1,3/2/2"), 1, Depth::All);
-    let candidates = with.advice().expect("advice").candidates;
-    let names: Vec<String> = candidates.iter().map(|it| it.configuration.text()).collect();
+    let advice = with.advice().expect("advice");
+    let names: Vec<String> = advice.candidates.iter().map(|it| it.configuration.text()).collect();
     assert_eq!(names, ["3/1/1", "1/1/1"], "the recommendation has a column already");
-    assert!(candidates.iter().flat_map(|it| &it.outcomes).all(Option::is_some));
+    let table = with.table(&advice, Aspect::Failures);
+    assert!(table.rows.iter().flat_map(|row| &row.cells).all(Option::is_some));
 
     let rows = own.rows();
-    let row = rows.iter().find(|it| it.configuration == candidates[0].configuration);
-    let healthy = candidates[0].outcomes[0].as_ref().expect("a cell");
+    let row = rows.iter().find(|it| it.configuration == advice.candidates[0].configuration);
+    let healthy = table.rows[0].cells[advice.picks.len()].as_ref().expect("a cell");
     assert_eq!(
         format!("{:?}", with.trials()[healthy.trial].figures),
         format!("{:?}", row.expect("a row").trial.figures)
@@ -41,19 +42,40 @@ fn a_candidate_has_the_figures_of_the_same_row_and_is_listed_once() {
 }
 
 #[test]
+fn all_configurations_name_the_candidates_right_after_the_advice() {
+    let tuning = tuned(&format!("{SMALL}&candidate=3/1/1,1/1/1,3/2/2"), 1, Depth::Advice);
+    let mut rows = tuning.rows();
+    rows.sort_by_key(|row| row.rank);
+    rows.retain(|row| row.remark.starts_with("Your candidate"));
+    let listed: Vec<_> = rows.iter().map(|row| (row.configuration.text(), &*row.remark)).collect();
+    assert_eq!(
+        listed,
+        [
+            ("3/2/2".into(), "Your candidate: recommended"),
+            ("3/1/1".into(), "Your candidate: can lose writes"),
+            ("1/1/1".into(), "Your candidate: can lose writes")
+        ]
+    );
+}
+
+#[test]
 fn adding_and_removing_a_candidate_keeps_the_trials() {
-    let mut tuning = tuned(SMALL, 1, Depth::Grid);
+    let mut tuning = tuned(SMALL, 1, Depth::Table);
+    let without = tuning.inputs().clone();
     let before = tuning.trials().len();
-    tuning.add_candidate("3/1/1").expect("a valid candidate");
-    let waiting = tuning.advice().expect("the advice stays");
-    assert!(waiting.candidates[0].outcomes.iter().all(Option::is_none));
+    let mut with = without.clone();
+    with.add_candidate("3/1/1").expect("a valid candidate");
+    assert!(tuning.take_candidates_of(&with) && !tuning.has_whole_table());
+    let waiting = tuning.table(&tuning.advice().expect("the advice stays"), Aspect::Failures);
+    assert!(waiting.rows.iter().all(|row| row.cells.last() == Some(&None)));
 
-    simulate(&mut tuning, Depth::Grid);
-    assert_eq!(tuning.trials().len(), before + waiting.failures.len());
+    simulate(&mut tuning, Depth::Table);
+    assert_eq!(tuning.trials().len(), before + waiting.rows.len());
 
-    tuning.remove_candidate(waiting.candidates[0].configuration);
+    assert!(tuning.take_candidates_of(&without) && tuning.has_whole_table());
     assert!(tuning.advice().expect("advice").candidates.is_empty());
-    assert_eq!(tuning.inputs(), &inputs(SMALL));
+    assert!(!tuning.take_candidates_of(&inputs("nodes=4")));
+    assert_eq!(tuning.inputs(), &without);
 }
 
 #[test]
@@ -95,12 +117,13 @@ fn every_accepted_candidate_has_valid_scripts() {
     for cluster in ["nodes=1", "nodes=4", "nodes=5&data-centres=2&system=cassandra"] {
         for n in 1..=5 {
             for (quorum, mode) in [(1, "sloppy"), (n, "sloppy"), (n, "strict"), (n / 2, "local")] {
-                let mut tuning = Tuning::new(inputs(cluster));
-                if tuning.add_candidate(&format!("{n}/{quorum}/{quorum}/{mode}")).is_err() {
+                let mut inputs = inputs(cluster);
+                if inputs.add_candidate(&format!("{n}/{quorum}/{quorum}/{mode}")).is_err() {
                     continue;
                 }
+                let mut tuning = Tuning::new(inputs);
                 // Studies without any run are enough to generate every script.
-                while let Some((study, _)) = tuning.next(Depth::Grid) {
+                while let Some((study, _)) = tuning.next(Depth::Table) {
                     tuning.add(&study);
                 }
                 assert!(tuning.advice().is_some());

@@ -1,10 +1,11 @@
 //! The advice for several data centres, for Riak and Cassandra, and for measured latencies.
 
 use dynamo_check::summary::Summary;
-use dynamo_lab::tune::{Advice, Depth, Requirement, Role, Tuning};
+use dynamo_lab::tune::{Advice, Aspect, Depth, NamedFault, Requirement, Role, Tuning};
 use dynamo_sim::Run;
 
 use super::advice::{advice, fields, picks};
+use super::table::cell;
 use super::tune::{inputs, tuned};
 
 fn terms(advice: &Advice) -> Vec<&str> {
@@ -105,10 +106,12 @@ fn the_conditions_of_the_real_systems_are_stated() {
     assert!(!sloppy.conditions.concat().contains("location"));
 
     let text = "system=riak&nodes=4&data-centres=3&failure=data-centre-lost&percentile=95";
-    let sites = advice(text, 1);
-    assert!(sites.conditions.concat().contains("each node has a location"));
-    let lost = sites.picks[0].outcomes.last().and_then(Option::as_ref).expect("a cell");
-    assert_eq!(lost.text, "OK with locations");
+    let sites = tuned(text, 1, Depth::Advice);
+    assert!(
+        sites.advice().expect("advice").conditions.concat().contains("each node has a location")
+    );
+    let lost = cell(&sites, Aspect::Failures, NamedFault::CentreLost, 0).statement;
+    assert_eq!([lost.text, lost.note], ["None fail", "if replicas span the data centres"]);
 }
 
 #[test]
@@ -131,7 +134,7 @@ fn a_measurement_overrules_the_simulation() {
 #[test]
 fn rare_writes_get_enough_runs_or_the_number_that_suffices() {
     let common = Tuning::new(inputs("nodes=3&reads=95"));
-    assert!(common.runs >= common.runs_needed());
+    assert!(common.runs() >= common.runs_needed());
     let text = "nodes=3&reads=99&percentile=95";
     let needed = Tuning::new(inputs(text)).runs_needed();
     assert!(advice(text, 1).reason.contains(&format!("takes {needed} runs")));
@@ -147,17 +150,16 @@ fn compared_rows_use_one_percentile() {
 }
 
 #[test]
-fn a_latency_just_above_the_target_is_not_called_ok() {
+fn a_latency_just_above_the_target_says_so() {
     let healthy = |target: f64| {
-        let advice = advice(&format!("nodes=3&target={target:.1}&percentile=95"), 1);
-        advice.picks[0].outcomes[0].clone().expect("a cell")
+        let tuning = tuned(&format!("nodes=3&target={target:.1}&percentile=95"), 1, Depth::Advice);
+        cell(&tuning, Aspect::Latency, NamedFault::Healthy, 0).statement
     };
-    let cell = healthy(300.0);
-    let numbers = cell.latency.split(' ').filter_map(|word| word.parse().ok());
-    let millis = numbers.fold(0.0, f64::max);
+    let within = healthy(300.0);
+    let millis = within.text.split(' ').filter_map(|word| word.parse().ok()).fold(0.0, f64::max);
 
-    assert_eq!(cell.text, "OK");
-    assert_eq!(healthy(millis - 0.1).text, "May be too slow");
+    assert_eq!(within.note, "");
+    assert_eq!(healthy(millis - 0.1).note, "may miss the target");
 }
 
 #[test]
@@ -176,4 +178,38 @@ fn only_cassandra_repairs_nothing_on_a_read_at_one() {
 fn riak_flushes_a_write_only_on_a_condition() {
     let conditions = advice("system=riak&nodes=3&percentile=95", 1).conditions.concat();
     assert!(conditions.contains("dw does so only with sync_on_write=all"), "{conditions}");
+}
+
+#[test]
+fn a_conflict_over_the_disk_says_that_cassandra_does_not_wait_for_it() {
+    let text = "system=cassandra&nodes=6&target=40&percentile=95";
+    let slow = advice(&format!("{text}&disk=20"), 1);
+    assert!(slow.reason.contains("Cassandra does not wait for the disk"), "{}", slow.reason);
+    let conditions = slow.conditions.concat();
+    assert!(conditions.contains("power failure") && conditions.contains("such as 0.05 ms"));
+    assert_eq!(advice(&format!("{text}&disk=0.05"), 1).picks[0].role, Role::Recommended);
+}
+
+#[test]
+fn a_failure_that_changes_the_advice_names_what_the_earlier_choice_misses() {
+    let sites = "system=cassandra&nodes=9&data-centres=3&percentile=95";
+    let healthy = advice(sites, 1);
+    assert_eq!(
+        healthy.headline,
+        "Choose LOCAL_QUORUM for reads and writes, with 3 replicas per data centre"
+    );
+    for (text, expected) in [
+        (
+            format!("{sites}&failure=data-centre-lost"),
+            " LOCAL_QUORUM with 9 copies does not keep acknowledged writes durable with a data centre lost.",
+        ),
+        (
+            "failure=two-down&percentile=95".into(),
+            " N=3 R=2 W=2 strict does not stay available with two nodes down.",
+        ),
+        ("failure=one-down&percentile=95".into(), " did not affect the choice."),
+    ] {
+        let reason = advice(&text, 1).reason;
+        assert!(reason.ends_with(expected), "{reason}");
+    }
 }

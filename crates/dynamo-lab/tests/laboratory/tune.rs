@@ -13,8 +13,7 @@ pub fn inputs(text: &str) -> Inputs {
 }
 
 pub fn tuned_from(text: &str, first_seed: u64, runs: u64, depth: Depth) -> Tuning {
-    let mut tuning = Tuning::new(inputs(text));
-    (tuning.first_seed, tuning.runs) = (first_seed, runs);
+    let mut tuning = Tuning::new(inputs(&format!("{text}&seed={first_seed}&runs={runs}")));
     simulate(&mut tuning, depth);
     tuning
 }
@@ -35,7 +34,7 @@ fn row<'a>(tuning: &'a Tuning, name: &str) -> AdviceRow<'a> {
 }
 
 /// Within four standard errors, so a probability of 0 or 1 must be met exactly.
-fn assert_share(observed: f64, expected: f64, samples: u64, what: &str) {
+pub fn assert_share(observed: f64, expected: f64, samples: u64, what: &str) {
     let error = libm::sqrt(expected * (1.0 - expected) / samples as f64);
     let is_near = (observed - expected).abs() <= 4.0 * error + 1e-9;
     assert!(is_near, "{what}: {observed} of {samples}, expected {expected}");
@@ -209,6 +208,8 @@ fn every_valid_extreme_has_rows_whose_scripts_can_be_read_back() {
         "nodes=3&failure=two-down&reads=99.9",
         "nodes=15&data-centres=5&disk=100&p50=100&p99=2s&delay=1s&system=cassandra&require=none",
         "measured-at=5/5/5&p50=0.001&p99=2s&write-p50=2s&write-p99=2s&disk=0.001",
+        "nodes=64&keys=1&rate=1&timeout=0.001&failure=partition",
+        "nodes=64&data-centres=5&keys=1000&rate=1000&timeout=60s&delay=1s&p99=2s&reads=0",
     ] {
         // Studies without any run are enough to generate every script.
         let mut tuning = Tuning::new(inputs(text));
@@ -223,10 +224,9 @@ fn every_valid_extreme_has_rows_whose_scripts_can_be_read_back() {
 
 #[test]
 fn workers_and_time_slices_agree_on_each_side() {
-    let sliced = tuned_from("nodes=2&failure=partition", 5, 2, Depth::Grid);
-    let mut tuning = Tuning::new(inputs("nodes=2&failure=partition"));
-    (tuning.first_seed, tuning.runs) = (5, 2);
-    while let Some((mut study, end)) = tuning.next(Depth::Grid) {
+    let sliced = tuned_from("nodes=2&failure=partition", 5, 2, Depth::Table);
+    let mut tuning = Tuning::new(inputs("nodes=2&failure=partition&seed=5&runs=2"));
+    while let Some((mut study, end)) = tuning.next(Depth::Table) {
         let (from, to) = (study.runs(), end * study.results().len() as u64);
         let batches =
             [from + 1..to, from..from + 1].map(|runs| study.batch(runs).run().expect("scripts"));

@@ -1,11 +1,11 @@
-//! The history of a tab. Each run, lesson, gallery and the laboratory gets an entry, and so does
+//! The history of a tab. Each run, lesson, gallery and full-width tool gets an entry, and so does
 //! each layer that the user opens there. The steps of a lesson share one, and an iframe adds none.
 
 mod visits;
 
 use std::rc::Rc;
 
-use visits::{OWN_RUN, Visits, run_of, section_of};
+use visits::{OWN_RUN, Visits, run_of, section_of, section_route};
 
 use super::entries::{Browser, Entries, HistoryEntry, Place, returned_to};
 use super::location::Location;
@@ -173,7 +173,8 @@ impl<W: Window> History<W> {
             // A link, or an entry from before a reload.
             _ => return location.with_options(reduce_if_some(without_side_tool(session), asked)),
         };
-        let section = asked.filter(|action| matches!(action, Action::Select(Select::Tool(_))));
+        let section = asked
+            .filter(|action| matches!(action, Action::Select(Select::Tool(_) | Select::Advice(_))));
         let next = reduce_if_some(session.reduce(navigation), section);
         if entry.is_none() { location.with_options(next) } else { next }
     }
@@ -205,6 +206,7 @@ fn is_same_place(before: &Session, session: &Session) -> bool {
 }
 
 fn has_same_route(before: &Session, session: &Session) -> bool {
-    Rc::ptr_eq(&before.document, &session.document)
-        || before.document.activity.route() == session.document.activity.route()
+    let is_same_activity = Rc::ptr_eq(&before.document, &session.document)
+        || before.document.activity.route() == session.document.activity.route();
+    is_same_activity && section_route(before) == section_route(session)
 }

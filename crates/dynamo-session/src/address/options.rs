@@ -67,7 +67,11 @@ fn comparison(name: &str) -> Action {
 fn period(name: &str) -> Action {
     match Period::named(name) {
         Some(period) => Select::Period(period).into(),
-        None => Action::Fail(unknown("period", name, &["latest", "all", "fault-1", "fault-2"])),
+        None => Action::Fail(unknown(
+            "period",
+            name,
+            &["latest", "all", "fault-1", "fault-2", "from-2s"],
+        )),
     }
 }
 

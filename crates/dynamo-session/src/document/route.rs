@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use dynamo_lab::tune::Inputs;
 use dynamo_sim::history::link::{BadLink, Link, MAX_CHARACTERS, pack, unpack};
 
 use crate::document::activity::Activity;
+use crate::document::advice_page::AdvicePage;
 use crate::tool::Tool;
 use crate::tour::chapter::Chapter;
 use crate::tour::examples::{Example, RUNS};
@@ -26,8 +26,10 @@ const PAGES: [(&str, Tool); 6] = [
 pub enum Route {
     /// The user's own run.
     Free,
-    /// A gallery or the laboratory, which reads its inputs itself.
+    /// A gallery or the laboratory.
     Page(Tool),
+    /// "Choose N, R and W" with its inputs.
+    Advice(Rc<AdvicePage>),
     /// The start of a chapter.
     Chapter(Chapter),
     /// An example, and the link with its bookmark if the address was parsed.
@@ -67,8 +69,8 @@ impl Route {
         Some(if let Some(name) = part("page") {
             let page = PAGES.iter().find(|it| it.0 == name).map(|it| Route::Page(it.1));
             page.ok_or_else(|| unknown("page", name, &PAGES.map(|it| it.0)))
-        } else if let Some(inputs) = Inputs::from_fragment(fragment) {
-            inputs.map(|_| Route::Page(Tool::Laboratory)).map_err(link_not_opened)
+        } else if let Some(page) = AdvicePage::parse(fragment) {
+            page.map(|page| Route::Advice(Rc::new(page))).map_err(link_not_opened)
         } else if part("practice").is_some() || fragment.split('&').any(|it| it == "practice") {
             Ok(Route::Practice(fragment.into(), step))
         } else if let Some(name) = part("lesson") {
@@ -105,6 +107,7 @@ impl Route {
             Route::Page(tool) => {
                 format!("page={}", PAGES.iter().find(|it| it.1 == *tool).map_or("", |it| it.0))
             }
+            Route::Advice(page) => page.fragment(),
             Route::Chapter(chapter) => format!("chapter={}", chapter.name()),
             Route::Example(example, _) => format!("open={}", example.name),
             Route::Run(link) => {

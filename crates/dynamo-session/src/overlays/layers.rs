@@ -25,7 +25,7 @@ pub enum Layer {
     Enlarged,
     /// The list of tools.
     Menu,
-    /// One of those tools. Lessons and the Laboratory are places of their own.
+    /// One of those tools. Those that take the full width are places of their own.
     Tool,
     /// The details of the selection.
     Inspector,

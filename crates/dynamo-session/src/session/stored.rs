@@ -101,6 +101,9 @@ impl Session {
             Stored::Deleted(handle) => navigation.close_deleted(playback, handle),
             Stored::InPlaceOf(other) => {
                 playback.overlays_mut().restore_tool(other.overlays.tool());
+                if let Some(page) = other.overlays.advice() {
+                    playback.overlays_mut().set_advice(page.clone());
+                }
                 playback.change_selection(|selection| selection.client = other.selection.client);
                 navigation.take_place_of(&other.navigation);
                 form.clone_from(&other.form);

@@ -300,6 +300,9 @@ impl Report {
             english::capitalized(&span.name.unwrap_or_default())
         };
         let mut periods = Vec::from([Period::Latest, Period::WholeRun].map(|it| (it, name(it))));
+        if let Period::From(_) = self.period {
+            periods.push((self.period, name(self.period)));
+        }
         let begun = faults(&self.bands).take_while(|fault| fault.from <= self.until());
         for (index, fault) in begun.enumerate() {
             let period = Period::Fault(index);

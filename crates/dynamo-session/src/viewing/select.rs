@@ -1,14 +1,17 @@
 //! Changes what the user looks at, and which panel is open.
 
 use std::collections::BTreeMap;
+use std::rc::Rc;
 
 use dynamo_analysis::overview::{Mode, Tab};
 use dynamo_analysis::pick::Pick;
 use dynamo_core::{ClientId, Key, NodeId};
 use dynamo_lab::health::period::Period;
+use dynamo_lab::tune::Inputs;
 
 use super::explain;
 use crate::commands::merkle::Experiment;
+use crate::document::advice_page::AdvicePage;
 use crate::overlays::Overlays;
 use crate::playback::Playback;
 use crate::selection::topic::Topic;
@@ -63,6 +66,10 @@ pub enum Select {
     Light(Option<Pick>),
     /// Opens another tool, or closes it.
     Tool(Option<Tool>),
+    /// Opens "Choose N, R and W" with these inputs.
+    Advice(Rc<AdvicePage>),
+    /// Opens it with the current cluster, in place of any inputs that were chosen.
+    AdviceOnCluster,
     /// Starts or ends marking nodes and clients to cut off.
     Cutting(bool),
 }
@@ -109,14 +116,37 @@ pub(crate) fn select(playback: &mut Playback, action: Select) {
         Select::Light(lit) => playback.change_selection(|it| it.lit = lit),
         Select::Cutting(cutting) => playback.change_selection(|it| it.cutting = cutting),
         Select::Tool(None) => playback.overlays_mut().close_tool(),
-        Select::Tool(Some(tool)) => {
-            playback.close_why();
-            playback.overlays_mut().open_tool(tool);
-            if tool.is_gallery() {
-                playback.pause();
+        Select::Tool(Some(Tool::Advice)) => match playback.overlays.advice() {
+            // The cluster of a practice problem is not one that the user has chosen.
+            Some(page) if page.is_chosen || is_practice(playback) => {
+                open_tool(playback, Tool::Advice)
             }
+            _ => select(playback, Select::AdviceOnCluster),
+        },
+        Select::Tool(Some(tool)) => open_tool(playback, tool),
+        Select::Advice(page) => {
+            playback.overlays_mut().set_advice(page);
+            open_tool(playback, Tool::Advice);
+        }
+        Select::AdviceOnCluster => {
+            let inputs = Inputs::of(playback.document.run.get().script(), &playback.view());
+            let aspect = playback.overlays.advice().map(|page| page.aspect).unwrap_or_default();
+            let page = AdvicePage { inputs, aspect, is_chosen: false };
+            select(playback, Select::Advice(Rc::new(page)));
         }
     }
+}
+
+fn open_tool(playback: &mut Playback, tool: Tool) {
+    playback.close_why();
+    playback.overlays_mut().open_tool(tool);
+    if tool.is_gallery() {
+        playback.pause();
+    }
+}
+
+fn is_practice(playback: &Playback) -> bool {
+    playback.document.study().is_some_and(|study| study.practice.is_some())
 }
 
 /// Enters a mode of free play. Merkle turns to a key whose replicas differ.

@@ -103,6 +103,10 @@ impl Page {
         self.store.session()
     }
 
+    pub fn hash(&self) -> &str {
+        self.history.window.hash()
+    }
+
     /// Writes the history, as each render does.
     pub fn render(&mut self) {
         self.history.follow(self.store.session());

@@ -11,10 +11,6 @@ use crate::time::duration;
 
 /// The longest workload. A run ends after [`MAX_TIME`], but stored scripts can have this length.
 const MAX_LENGTH: Duration = Duration::seconds(5_000);
-/// The most keys of one workload.
-const MAX_KEYS: u16 = 1_000;
-/// The most operations a second.
-const MAX_RATE: u16 = 1_000;
 
 /// Which clients ask for which keys, how often and for how long.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -110,6 +106,11 @@ impl fmt::Display for Workload {
 }
 
 impl Workload {
+    /// The most keys of one workload.
+    pub const MAX_KEYS: u16 = 1_000;
+    /// The most operations a second.
+    pub const MAX_RATE: u16 = 1_000;
+
     /// The length of a workload that lasts until it is stopped or replaced by another of this
     /// length. It is longer than any run, and exact as a JavaScript number.
     pub(crate) const UNLIMITED: Duration = Duration::micros(1 << 50);
@@ -147,8 +148,10 @@ impl Workload {
             None if field == "off" => *self = Workload::off(),
             Some(("length", "unlimited")) => self.length = Workload::UNLIMITED,
             Some(("clients", text)) => self.clients = within(text, 1, MAX_CLIENTS)?,
-            Some(("rate", text)) => self.rate = within(text.trim_end_matches("/s"), 1, MAX_RATE)?,
-            Some(("keys", text)) => self.keys = within(text, 1, MAX_KEYS)?,
+            Some(("rate", text)) => {
+                self.rate = within(text.trim_end_matches("/s"), 1, Self::MAX_RATE)?
+            }
+            Some(("keys", text)) => self.keys = within(text, 1, Self::MAX_KEYS)?,
             Some(("skew", text)) => self.skew = within(text, 0, 1)? as u8,
             Some(("reads", text)) => self.reads = Rate::share(text)?,
             Some(("deletes", text)) => self.deletes = Rate::share(text)?,

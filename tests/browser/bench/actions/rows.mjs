@@ -92,6 +92,7 @@ const OTHERS = [
   [fromTools("Faults and partitions"), fromTools("Help and shortcuts")],
   RISKS,
   [row("Find a counterexample", click("Search"), (page) => tool(page, "Find a counterexample"))],
+  [fromTools("Choose N, R and W")],
   [fromTools("Laboratory")],
   [
     pressed("Lessons"),

@@ -7,6 +7,7 @@ use dynamo_session::overlays::Layer;
 use dynamo_session::overlays::Panel;
 use dynamo_session::session::Session;
 use dynamo_session::shown::Shown;
+use dynamo_session::tool::Tool;
 use yew::prelude::*;
 
 use super::layout::Layout;
@@ -47,7 +48,8 @@ impl Drawing<'_> {
         let mode_menu = has_menu.then(|| session.selection.topic());
         let editing = dispatch.workspace().editing(session.handle()).map(String::from);
         let is_explaining = session.is_open(Layer::Why) || session.is_open(Layer::Replay);
-        let has_finding = is_explaining && session.offers().controls;
+        let has_finding = is_explaining && session.offers().controls
+            || session.overlays.tool() == Some(Tool::Advice);
         let title = if self.is_presented_run() { session.document.title() } else { None };
         html! {
             <>

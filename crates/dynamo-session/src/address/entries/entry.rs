@@ -4,7 +4,7 @@ use std::fmt;
 
 use crate::overlays::Layer;
 
-/// One stay at a run, a lesson, a gallery or the Laboratory.
+/// One stay at a run, a lesson, a gallery or a full-width tool.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Place {
     /// Tells the entries of this page load from earlier ones, whose runs are no longer in memory.

@@ -18,9 +18,17 @@ pub(super) fn run_of(session: &Session) -> u32 {
     if session.is_own() { OWN_RUN } else { session.handle() }
 }
 
-/// The gallery or the Laboratory that covers it.
+/// The gallery or the full-width tool that covers it.
 pub(super) fn section_of(session: &Session) -> Option<Tool> {
     session.overlays.tool().filter(|tool| tool.is_full_width())
+}
+
+/// The route of that section.
+pub(super) fn section_route(session: &Session) -> Option<Route> {
+    Some(match section_of(session)? {
+        Tool::Advice => Route::Advice(session.overlays.advice().cloned().unwrap_or_default()),
+        tool => Route::Page(tool),
+    })
 }
 
 /// A run other than the user's own.
@@ -58,7 +66,7 @@ impl Visits {
         }
         let link = self.0.iter().find(|it| it.run == run).and_then(|it| it.hash.clone());
         let activity = &session.document.activity;
-        let route = section.map(Route::Page).or_else(|| activity.route());
+        let route = section_route(session).or_else(|| activity.route());
         let printed = route.and_then(|route| Some(format!("#{}", route.fragment().ok()?)));
         let next = match (section, activity) {
             (Some(_), _) | (_, Activity::Own) => arrived_at.or(printed),

@@ -31,7 +31,7 @@ fn is_work(hash: &str, text: &str) -> bool {
         (Some(Ok(Route::Run(link))), _) => Some(link.script),
         (_, Activity::Chapter(..)) => return false,
         (_, Activity::Example(example)) => example.script().parse().ok(),
-        (Some(Ok(Route::Free | Route::Page(_) | Route::Example(..))), _) => None,
+        (Some(Ok(Route::Free | Route::Page(_) | Route::Advice(_) | Route::Example(..))), _) => None,
         _ => return false,
     };
     given.map(BranchTree::new) != Some(saved.tree)

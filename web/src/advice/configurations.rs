@@ -1,17 +1,20 @@
-//! "Choose N, R and W": the sortable table of all configurations.
+//! The sortable table of all configurations.
 
-use dynamo_lab::tune::{AdviceRow, Figure, Figures, Rating, TuneInput, Tuning};
+use dynamo_lab::tune::{AdviceRow, Aspect, Figure, Figures, Rating, TuneInput, Tuning};
 use itertools::Itertools;
 use yew::prelude::*;
-
-use crate::laboratory::open::Opener;
 
 /// The columns before the figures.
 const VERDICT: usize = 0;
 const CONFIGURATION: usize = 1;
 
-/// `order` is twice the sorted column, plus one if it is descending.
-pub(crate) fn table(tuning: &Tuning, order: &UseStateHandle<usize>, opener: &Opener) -> Html {
+/// `order` is twice the sorted column, plus one if it is descending. `on_watch` is told the trial
+/// whose run to open.
+pub(super) fn table(
+    tuning: &Tuning,
+    order: &UseStateHandle<usize>,
+    on_watch: &Callback<(usize, Aspect)>,
+) -> Html {
     let percentile = tuning.inputs().text(TuneInput::Percentile);
     let (read, write) = (format!("Read p{percentile}"), format!("Write p{percentile}"));
     let titles = [
@@ -21,7 +24,7 @@ pub(crate) fn table(tuning: &Tuning, order: &UseStateHandle<usize>, opener: &Ope
         &write,
         "Failed requests",
         "Stale reads",
-        "Lost writes",
+        "Lost writes per run",
     ];
     let (sorted_by, is_descending) = (**order / 2, **order % 2 == 1);
     let heading = |(title, column): (&str, usize)| {
@@ -35,15 +38,15 @@ pub(crate) fn table(tuning: &Tuning, order: &UseStateHandle<usize>, opener: &Ope
         }
     };
     let body = |row: &AdviceRow| {
-        let (name, trial) = (row.configuration.to_string(), row.trial);
-        let (opener, run, example, title) =
-            (opener.clone(), trial.result.run.clone(), trial.example, name.clone());
-        let onclick = move |_| example.into_iter().for_each(|it| opener(&run, it, &title));
+        let trial = row.trial;
+        let name = row.configuration.name_with_copies(tuning.inputs());
+        let watched = (row.trial_index, Aspect::Failures);
+        let onclick = on_watch.reform(move |_| watched);
         html! {
-            <tbody key={&*name} class={(row.verdict == Rating::Recommended).then_some("is-best")}>
+            <tbody key={row.configuration.text()} class={(row.verdict == Rating::Recommended).then_some("is-best")}>
                 <tr>
                     <th scope="row">
-                        <button type="button" class="link" title={format!("{name}: open an example run")} disabled={example.is_none()} {onclick}>{ &name }</button>
+                        <button type="button" class="link" title={format!("{name}: open an example run")} {onclick}>{ &name }</button>
                     </th>
                     <td class="tune-verdict">{ &row.remark }</td>
                     { cells(&trial.figures, &trial.figures.medians) }
@@ -65,7 +68,7 @@ pub(crate) fn table(tuning: &Tuning, order: &UseStateHandle<usize>, opener: &Ope
 
 /// The first cells also show these medians.
 fn cells(figures: &Figures, medians: &[Figure]) -> Html {
-    let cells = figures.columns.iter().enumerate().map(|(column, figure)| {
+    let cells = figures.shown().into_iter().enumerate().map(|(column, figure)| {
         html! {
             <td>
                 { &figure.text }{ " " }<small>{ &figure.uncertainty }</small>
@@ -85,7 +88,7 @@ fn key(row: &AdviceRow, column: usize, is_descending: bool) -> u64 {
         CONFIGURATION => Some(u64::from_be_bytes([0, 0, 0, 0, 0, it.n, it.r, it.w])),
         VERDICT => Some(row.rank),
         // Floats that are not negative have the order of their bits.
-        _ => row.trial.figures.columns[column - 2].value.map(f64::to_bits),
+        _ => row.trial.figures.shown()[column - 2].value.map(f64::to_bits),
     };
     key.map_or(u64::MAX, |key| if is_descending { u64::MAX - 1 - key } else { key })
 }

@@ -1,4 +1,4 @@
-//! "Choose N, R and W": the controls that add and remove the user's own candidates.
+//! The controls that add and remove the user's own candidates.
 
 use dynamo_lab::tune::{Configuration, Inputs};
 use yew::prelude::*;

@@ -1,11 +1,12 @@
-//! "Choose N, R and W": the fields. Requirements come first, then the cluster.
+//! The fields: the requirements, the cluster and the workload.
 
 use dynamo_lab::tune::{Scenario, System, TuneInput};
 use dynamo_sim::english;
 use strum::VariantArray;
 use yew::prelude::*;
 
-use super::{State, Store, id};
+use super::Controls;
+use super::draft::{Draft, field_id};
 use crate::kit::fields::{Choice, Field, typed};
 
 const PERCENTILES: [(&str, &str); 3] = [("95", "p95"), ("99", "p99"), ("99.9", "p99.9")];
@@ -18,14 +19,21 @@ const REQUIREMENTS: [(&str, &str); 4] = [
     ("available", "Requests succeed with one node down"),
 ];
 
-pub(super) fn fields(state: &State, store: &Store) -> Html {
+pub(super) fn fields(draft: &Draft, controls: &Controls) -> Html {
     let fields = |inputs: &[TuneInput]| -> Html {
-        inputs.iter().filter(|it| state.has(**it)).map(|it| field(*it, state, store)).collect()
+        inputs
+            .iter()
+            .filter(|it| draft.applies(**it))
+            .map(|it| field(*it, draft, controls))
+            .collect()
     };
-    let has_centres = state.has(TuneInput::Delay);
+    let has_centres = draft.applies(TuneInput::Delay);
     let requirements = REQUIREMENTS.iter().filter(|it| has_centres || it.0 != REQUIREMENTS[1].0);
-    let measure = store.clone();
-    let on_choose = move |text| measure.change(|it| it.choose_latencies(text));
+    // The user enters the measurements next, so nothing starts yet.
+    let on_choose = {
+        let controls = controls.clone();
+        move |text| controls.change_draft(|draft| draft.choose_latencies(text))
+    };
     let kind = Field {
         id: "tune-latencies",
         label: "The latencies below are of",
@@ -36,27 +44,31 @@ pub(super) fn fields(state: &State, store: &Store) -> Html {
         <>
             <fieldset class="tune-fields">
                 <legend>{ "What must hold" }</legend>
-                <div class="is-wide">{ for requirements.map(|it| requirement(it.0, it.1, state, store)) }</div>
+                <div class="is-wide">{ for requirements.map(|it| requirement(it.0, it.1, draft, controls)) }</div>
                 { fields(&[TuneInput::Failure, TuneInput::Target, TuneInput::Percentile]) }
             </fieldset>
-            <details open={state.is_unfolded}>
-                <summary>{ "Your cluster" }<span>{ format!(": {}", english::counted(state.texts[TuneInput::Nodes as usize].parse::<u16>().unwrap_or(0), "node")) }</span></summary>
+            <details open={draft.is_unfolded()}>
+                <summary>{ "Your cluster and workload" }<span>{ format!(": {}", english::counted(draft.text(TuneInput::Nodes).parse::<u16>().unwrap_or(0), "node")) }</span></summary>
                 <div class="tune-fields">
-                    { fields(&[TuneInput::System, TuneInput::Reads, TuneInput::Nodes, TuneInput::DataCentres, TuneInput::Delay, TuneInput::Names, TuneInput::Delays]) }
+                    { fields(&[TuneInput::System, TuneInput::Timeout, TuneInput::Rate, TuneInput::Keys, TuneInput::Reads]) }
+                    { fields(&[TuneInput::Nodes, TuneInput::DataCentres, TuneInput::Delay, TuneInput::Names, TuneInput::Delays]) }
                     { kind.around(html! {
-                        <Choice id="tune-latencies" of={LATENCIES.to_vec()} now={LATENCIES[usize::from(state.is_measured)].0} {on_choose} />
+                        <Choice id="tune-latencies" of={LATENCIES.to_vec()} now={LATENCIES[usize::from(draft.is_measured())].0} {on_choose} />
                     }) }
                     { fields(&[TuneInput::Median, TuneInput::P99, TuneInput::Disk, TuneInput::WriteMedian, TuneInput::WriteP99, TuneInput::MeasuredAt]) }
                 </div>
             </details>
-            // A reload restores the texts of fields, and so the candidates.
-            <div hidden=true>{ fields(&[TuneInput::Candidates]) }</div>
         </>
     }
 }
 
-fn requirement(name: &'static str, label: &'static str, state: &State, store: &Store) -> Html {
-    let names: Vec<&str> = state.texts[TuneInput::Require as usize].split(',').collect();
+fn requirement(
+    name: &'static str,
+    label: &'static str,
+    draft: &Draft,
+    controls: &Controls,
+) -> Html {
+    let names: Vec<&str> = draft.text(TuneInput::Require).split(',').collect();
     let (fresh, everywhere) = (REQUIREMENTS[0].0, REQUIREMENTS[1].0);
     let has = |it: &str| names.contains(&it) || it == fresh && names.contains(&everywhere);
     let checked = has(name);
@@ -65,14 +77,15 @@ fn requirement(name: &'static str, label: &'static str, state: &State, store: &S
         if *it == name { !checked } else { has(it) && (name, *it) != (fresh, everywhere) }
     };
     let next = REQUIREMENTS.iter().map(|it| it.0).filter(stays).collect::<Vec<_>>().join(",");
-    let (next, store) = (if next.is_empty() { "none".into() } else { next }, store.clone());
-    let onchange = move |_| store.change(|it| it.choose(TuneInput::Require, next.clone()));
+    let next = if next.is_empty() { "none".into() } else { next };
+    let onchange = on_choice(TuneInput::Require, controls).reform(move |_| next.clone());
     html! { <label key={name} class="check"><input type="checkbox" {checked} {onchange} />{ label }</label> }
 }
 
-fn field(input: TuneInput, state: &State, store: &Store) -> Html {
-    let (id, now, store) = (id(input), state.texts[input as usize].clone(), store.clone());
-    let is_wrong = state.error.as_ref().is_some_and(|(wrong, _)| *wrong == input);
+fn field(input: TuneInput, draft: &Draft, controls: &Controls) -> Html {
+    let id = field_id(input);
+    let now = draft.text(input).to_string();
+    let is_wrong = draft.error().is_some_and(|(wrong, _)| *wrong == input);
     let of: Vec<_> = match input {
         TuneInput::Failure => Scenario::CHOICES.map(|it| (it.name(), it.choice_label())).into(),
         TuneInput::Percentile => PERCENTILES.into(),
@@ -80,8 +93,8 @@ fn field(input: TuneInput, state: &State, store: &Store) -> Html {
         _ => Vec::new(),
     };
     let label = match input {
-        TuneInput::Median if state.is_measured => "Read p50 (ms)",
-        TuneInput::P99 if state.is_measured => "Read p99 (ms)",
+        TuneInput::Median if draft.is_measured() => "Read p50 (ms)",
+        TuneInput::P99 if draft.is_measured() => "Read p99 (ms)",
         _ => input.label(),
     };
     // The error is below all fields, which are too narrow for it.
@@ -93,32 +106,46 @@ fn field(input: TuneInput, state: &State, store: &Store) -> Html {
         (false, false) => "",
     };
     let placeholder = match input {
-        TuneInput::Names => Some("dc1, dc2, …"),
-        TuneInput::Delays => Some("such as dc1/dc2: 30, dc2/dc3: 65"),
-        TuneInput::WriteMedian | TuneInput::WriteP99 => Some("optional"),
+        TuneInput::Names => Some("dc1, dc2, …".into()),
+        TuneInput::Delays => Some("such as dc1/dc2: 30, dc2/dc3: 65".into()),
+        TuneInput::WriteMedian | TuneInput::WriteP99 => Some("optional".into()),
+        TuneInput::Rate | TuneInput::Timeout => draft.default_text(input),
         _ => None,
     };
     Field { id: &id, label, class, ..Field::default() }.around(match of.is_empty() {
-        false => html! { <Choice id={id.clone()} {of} {now} on_choose={move |text| store.change(|it| it.choose(input, text))} /> },
+        false => html! { <Choice id={id.clone()} {of} {now} on_choose={on_choice(input, controls)} /> },
         true => html! {
             <input id={id.clone()} class="input" inputmode={(input != TuneInput::MeasuredAt && !is_list).then_some("decimal")} autocomplete="off" autocapitalize="none" autocorrect="off" value={now}
                 {placeholder}
                 aria-invalid={is_wrong.then_some("true")} aria-describedby={is_wrong.then_some("tune-error")}
-                oninput={on_edit(input, store)} />
+                oninput={on_edit(input, controls)} />
         },
     })
 }
 
+/// Unlike typing, a choice takes effect at once.
+fn on_choice(input: TuneInput, controls: &Controls) -> Callback<String> {
+    let controls = controls.clone();
+    Callback::from(move |text| {
+        controls.change_draft(|draft| draft.edit(input, text));
+        controls.apply_draft();
+    })
+}
+
 /// Typing waits for Update. A text that a reload restores is no typing, and gets its answer at once.
-fn on_edit(input: TuneInput, store: Store) -> Callback<InputEvent> {
+fn on_edit(input: TuneInput, controls: &Controls) -> Callback<InputEvent> {
+    let controls = controls.clone();
     Callback::from(move |event: InputEvent| {
-        store.change(|state| {
-            state.edit(input, typed(&event));
-            if !event.is_trusted()
-                && let Ok(inputs) = state.read()
-            {
-                state.start(&inputs);
-            }
-        });
+        let text = typed(&event);
+        if text == controls.draft.borrow().text(input) {
+            return;
+        }
+        controls.change_draft(|draft| draft.edit(input, text));
+        let inputs = controls.draft.borrow().read();
+        if !event.is_trusted()
+            && let Ok(inputs) = inputs
+        {
+            controls.set_inputs(inputs);
+        }
     })
 }
