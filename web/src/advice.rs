@@ -177,7 +177,7 @@ pub(crate) fn ChooseQuorum(props: &ChooseQuorumProps) -> Html {
             <form class="form tune" onsubmit={submit}>
                 { run_controls(&simulation, currency) }
                 { form::fields(&draft, &controls) }
-                if let Some((_, error)) = draft.error() { <p id="tune-error" class="error" role="alert">{ error }</p> }
+                if let Some((input, error)) = draft.error() { <p id="tune-error" class="error" role="alert">{ format!("{}: {error}", input.label()) }</p> }
                 if page.is_chosen || currency == Currency::Edited {
                     <p>{ tag::button("link hint", USE_CLUSTER, use_cluster) }</p>
                 }

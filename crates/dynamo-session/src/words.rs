@@ -124,6 +124,11 @@ pub fn restart_zone(view: &View, zone: impl Display) -> String {
     format!("Restart {} {zone}", zone_term(view).to_lowercase())
 }
 
+/// The error for a name that is not among the known ones.
+pub(crate) fn unknown(kind: &str, name: &str, known: &[&str]) -> String {
+    format!("There is no {kind} “{}”. Choose one of: {}.", text(name), known.join(", "))
+}
+
 #[cfg(test)]
 mod tests {
     use super::who;

@@ -7,8 +7,8 @@ use dynamo_session::document::advice_page::AdvicePage;
 use dynamo_session::document::route::Route;
 use dynamo_session::session::{Navigate, Select, Session};
 use dynamo_session::tool::Tool;
+use dynamo_sim::{Script, Setup};
 
-use crate::integration::driver::script;
 use crate::integration::haste::page::Page;
 
 fn shown(page: &Page) -> Rc<AdvicePage> {
@@ -22,7 +22,7 @@ fn nodes(page: &Page) -> String {
 
 fn open_cluster(page: &mut Page, nodes: u16) {
     page.press(Select::Tool(None));
-    page.press(Navigate::Open(Box::new(script(&format!("setup nodes={nodes}")).into())));
+    page.press(Navigate::Open(Box::new(Script::new(Setup { nodes, ..Setup::default() }).into())));
 }
 
 #[test]
@@ -70,6 +70,8 @@ fn the_inputs_follow_the_cluster_until_they_are_chosen() {
     assert_eq!(nodes(&page), "7");
     page.press(Select::AdviceOnCluster);
     assert_eq!(nodes(&page), "6");
+    page.back();
+    assert_eq!(nodes(&page), "7");
 }
 
 #[test]

@@ -83,7 +83,7 @@ journey("an earlier result stays in view until the new one replaces it", { hash:
   await finished(page);
   await page.evaluate(() => {
     window.cells = new Set();
-    const count = () => cells.add(document.querySelectorAll(".advice-grid button").length > 0 && !document.querySelector(".advice-grid td.hint"));
+    const count = () => window.cells.add(document.querySelectorAll(".advice-grid button").length > 0 && !document.querySelector(".advice-grid td.hint"));
     new MutationObserver(count).observe(document.body, { childList: true, subtree: true });
   });
   await page.getByLabel("Keys", { exact: true }).fill("1,000");
@@ -91,7 +91,7 @@ journey("an earlier result stays in view until the new one replaces it", { hash:
   await page.getByLabel("System").selectOption("Cassandra or ScyllaDB");
   await verdict(page).getByText("Choose QUORUM for reads and writes").waitFor(SLOW);
   await room(page).getByText(/on 1,000 keys, 50% reads\. Timeout 2\ss\./).waitFor();
-  assert.deepEqual(await page.evaluate(() => [...cells]), [true]);
+  assert.deepEqual(await page.evaluate(() => [...window.cells]), [true]);
   assert.match(await hash(page), /&keys=1000&.*&system=cassandra&.*&disk=1$/);
 });
 
@@ -114,12 +114,15 @@ journey("all configurations can be sorted, and name the candidates", { hash: `${
 });
 
 journey("the inputs of the advice are checked, and Share has their link", { hash: "#tune&nodes=2&percentile=95", ...SLOW }, async ({ page, context }) => {
+  await page.setViewportSize({ width: 1280, height: 585 });
   await finished(page);
   await page.getByLabel("The latencies below are of").selectOption("Measured requests");
   await page.getByLabel("At N/R/W").fill("2/2/2");
   await page.getByLabel("Read p50").fill("20,5");
   await press(page, "Simulate the new inputs");
-  await page.getByRole("alert").getByText("cannot be below the median").waitFor();
+  await page.getByRole("alert").getByText(/^p99 \(ms\): .* cannot be below the median/).waitFor();
+  const error = await page.getByRole("alert").boundingBox();
+  assert.ok(error.y + error.height <= page.viewportSize().height, "the error is in view");
   await page.locator("#tune-p99:focus").fill("80000.00us");
   await page.getByLabel("Failure", { exact: true }).selectOption("Network partition");
   await button(page, "Share").click();
@@ -148,7 +151,7 @@ journey("a candidate and more runs survive a reload, and so does what was typed"
   await finished(page);
   const status = await room(page).getByRole("status").boundingBox();
   assert.ok(status.y + status.height < 320, "the progress is at the top of the form");
-  const column = room(page).getByRole("columnheader", { name: "N=1 R=1 W=1 sloppy Yours · 1 copy" });
+  const column = room(page).getByRole("columnheader", { name: /^N=1 R=1 W=1 sloppy Yours · 1\scopy$/ });
   await page.getByLabel("N of the candidate").selectOption("1");
   await page.getByLabel("Quorum of the candidate").selectOption("Sloppy");
   await press(page, "Add a candidate");

@@ -11,6 +11,7 @@ use super::candidates::Candidates;
 use super::simulation::Simulation;
 use super::table::{self, Selected};
 use super::{Controls, configurations};
+use crate::kit::hooks::reveal;
 use crate::kit::tag;
 
 /// Whether an answer is for the inputs in the form.
@@ -54,6 +55,12 @@ pub(super) fn Answer(props: &AnswerProps) -> Html {
     let AnswerProps { page, controls, .. } = props;
     let order = use_state_eq(|| 0usize);
     let selected = use_state_eq(|| None::<Selected>);
+    use_effect_with(Rc::as_ptr(&props.tuning), {
+        let selected = selected.setter();
+        move |_| selected.set(None)
+    });
+    // The counts of a cell may cover that cell.
+    use_effect_with(*selected, |_| reveal(".advice-grid [aria-expanded=true]"));
     let tuning = props.tuning.borrow();
     let Some(advice) = tuning.advice() else {
         return html! { <p class="advice-reason">{ "Simulating the configurations…" }</p> };

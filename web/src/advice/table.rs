@@ -17,7 +17,7 @@ use crate::kit::tag;
 const PANEL: &str = "advice-table";
 const COUNTS: &str = "advice-counts";
 
-/// A cell by its row and its column. It stays selected in the other tables, and for other inputs.
+/// A cell by its row and its column. It stays selected in the other tables.
 #[derive(Clone, Copy, PartialEq)]
 pub(super) struct Selected {
     fault: NamedFault,

@@ -56,7 +56,7 @@ fn a_candidate_gets_a_card_a_column_and_a_place_in_the_link() {
     for part in [
         "\nYour candidate: N=3 R=1 W=1 strict\n",
         "  N=2 R=1 W=1 sloppy\n",
-        "  Yours · 2 copies\nHealthy ",
+        "  Yours · 2\u{a0}copies\nHealthy ",
         "&candidate=3/1/1,2/1/1/sloppy&runs=1\n",
     ] {
         assert!(output.contains(part), "{part} in {output}");

@@ -14,6 +14,14 @@ use crate::histogram::samples_needed;
 
 pub(super) const DISJOINT: &str = "Local quorums need not overlap";
 
+/// The guarantees that a user can require, each with its name in a sentence.
+const GUARANTEES: [(Requirement, &str); 4] = [
+    (Requirement::Fresh, "fresh reads"),
+    (Requirement::FreshEverywhere, "fresh reads across data centres"),
+    (Requirement::Durable, "durable writes"),
+    (Requirement::Available, "availability with one node down"),
+];
+
 /// The answer.
 #[derive(Clone, Debug)]
 pub struct Advice {
@@ -94,14 +102,15 @@ impl Tuning {
         let deciding = if picks[0].role == Role::KeepsData { 2 } else { 1 };
         let mut is_tie = false;
         for (pick, trial) in picks.iter().zip(trials).take(deciding) {
+            let name = pick.configuration.name_with_copies(inputs);
             let doubt = match self.punctuality(trial) {
                 // More runs cannot make up for another requirement that it breaks.
                 Punctuality::Close if !pick.unmet.is_empty() => {
-                    format!(" {} is within sampling error of the target.", pick.name)
+                    format!(" {name} is within sampling error of the target.")
                 }
                 Punctuality::Close => format!(
-                    " This is a tie: {} is within sampling error of the target. Add more runs.",
-                    pick.name
+                    " This is a tie: {name} is within sampling error of the target. Add more runs{}.",
+                    self.certain_alternative(&picks).unwrap_or_default()
                 ),
                 Punctuality::Unknown if !is_tie => format!(
                     " Too few samples to confirm the target: p{} needs {} reads and as many writes, \
@@ -183,15 +192,9 @@ impl Tuning {
             unmet = unmet.with(Requirement::Failure, false);
         }
         let serving = format!("availability {during}");
-        let names = [
-            (Requirement::Fresh, "fresh reads"),
-            (Requirement::FreshEverywhere, "fresh reads across data centres"),
-            (Requirement::Durable, "durable writes"),
-            (Requirement::Available, "availability with one node down"),
-            (Requirement::Failure, &serving),
-            (Requirement::Target, &in_time),
-        ];
-        let names: Vec<&str> = names.iter().filter(|it| unmet.has(it.0)).map(|it| it.1).collect();
+        let others = [(Requirement::Failure, &*serving), (Requirement::Target, &*in_time)];
+        let names = GUARANTEES.into_iter().chain(others);
+        let names: Vec<&str> = names.filter(|it| unmet.has(it.0)).map(|it| it.1).collect();
         let names = english::listed(&names);
         let (headline, mut reason) = match picks[0].role {
             Role::KeepsData => (
@@ -236,6 +239,23 @@ impl Tuning {
             }
         }
         (headline, reason)
+    }
+
+    /// The end of a sentence about a tie, if the other side of that tie clearly meets the target.
+    fn certain_alternative(&self, picks: &[Pick]) -> Option<String> {
+        let tied = picks.iter().find(|pick| pick.role == Role::Tied)?;
+        let name = tied.configuration.name_with_copies(&self.inputs);
+        let meets_target = self.punctuality(self.deciding_trial(tied.row)?) == Punctuality::Meets;
+        meets_target.then(|| format!(", or choose {name}, which meets it"))
+    }
+
+    /// The guarantees that the user requires, as a sentence.
+    pub(super) fn required_guarantees(&self) -> String {
+        let required = GUARANTEES.iter().filter(|(guarantee, _)| self.inputs.requires(*guarantee));
+        match &required.map(|(_, name)| name).collect::<Vec<_>>()[..] {
+            [] => "No guarantee is required.".into(),
+            names => format!("Required: {}.", english::listed(names)),
+        }
     }
 
     /// A sentence after a space, if the chosen failure rules out what would otherwise be advised.

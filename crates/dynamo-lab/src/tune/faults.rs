@@ -152,7 +152,7 @@ impl NamedFault {
             }
             NamedFault::Partition => ("The network is split", format!("{nodes} cut off")),
             NamedFault::CentreLost => {
-                ("A data centre is lost", format!("{last_centre}, with its disks"))
+                ("A data centre is lost", format!("{last_centre}; its clients fail over"))
             }
         };
         Heading { name: name.into(), note }

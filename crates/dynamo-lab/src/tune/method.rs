@@ -7,6 +7,8 @@ use super::inputs::millis;
 use super::workload::{large_count, with_unit};
 use super::{Inputs, Tuning};
 
+const PLACEMENT: &str =
+    "Each node has one token, so a key’s replicas are N neighbours on the ring.";
 const COUNTING: &str = "A run begins with a warm-up of writes. The fault follows, then a pause \
     in which the nodes detect it, and then the counted requests. A lost disk or data centre is cut \
     off first, which drops its replication in flight.";
@@ -23,8 +25,8 @@ impl Tuning {
         )
     }
 
-    /// The latencies of the model.
-    pub fn latency_model(&self) -> String {
+    /// The latencies and the ring of the model.
+    pub(super) fn model(&self) -> String {
         let inputs = &self.inputs;
         let timing = self.schedule.timing;
         let ms = |micros| millis(Duration::micros(micros));
@@ -40,12 +42,12 @@ impl Tuning {
         }
         let is_reduced = timing.disk < inputs.disk.as_micros();
         let reduced = if is_reduced { " (reduced to fit them)" } else { "" };
-        text + &format!(", disk time {} ms{reduced}.", ms(timing.disk))
+        text + &format!(", disk time {} ms{reduced}. {PLACEMENT}", ms(timing.disk))
     }
 
-    /// The latencies of the model, and the course of a run.
+    /// The model, and the course of a run.
     pub fn description(&self) -> String {
-        format!("{} {COUNTING}", self.latency_model())
+        format!("{} {COUNTING}", self.model())
     }
 }
 
@@ -57,7 +59,7 @@ fn distances(inputs: &Inputs) -> String {
     if count == 1 {
         String::new()
     } else if geography.shortest_delay() == longest {
-        format!(" in {count} data centres {} ms apart", millis(longest))
+        format!(" in {count} data centres {} ms apart one way", millis(longest))
     } else {
         let show = |([one, other], delay): ([&str; 2], _)| {
             format!("{one} to {other} {} ms", millis(delay))

@@ -94,7 +94,7 @@ impl Configuration {
         }
         if u16::from(n) % inputs.data_centres != 0 {
             let replicas = english::counted(n, "replica");
-            return Err(format!("No RF per data centre gives {replicas} in all."));
+            return Err(format!("No equal RF per data centre gives {replicas} in all."));
         }
         let counted = self.counted(inputs);
         let is_local = mode == Strictness::Local;

@@ -166,5 +166,8 @@ impl Tuning {
 
 fn column_heading(pick: &Pick) -> Heading {
     let role = if pick.role == Role::Candidate { "Yours" } else { pick.role.title() };
-    Heading { name: pick.name.clone(), note: format!("{role} · {}", pick.configuration.copies()) }
+    Heading {
+        name: pick.name.clone(),
+        note: format!("{role} · {}", pick.configuration.copies().replace(' ', "\u{a0}")),
+    }
 }

@@ -142,7 +142,7 @@ fn a_candidate_says_if_cassandra_cannot_express_it() {
         [
             "RF=3 per data centre, read THREE, write TWO",
             "Cassandra has no level for 5 of 6 replicas.",
-            "No RF per data centre gives 3 replicas in all.",
+            "No equal RF per data centre gives 3 replicas in all.",
             "Cassandra has no sloppy quorum.",
         ]
     );

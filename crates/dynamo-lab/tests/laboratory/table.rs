@@ -68,8 +68,10 @@ fn a_row_strikes_the_same_named_nodes_in_every_column() {
 #[test]
 fn columns_have_the_words_of_the_system_and_their_copies() {
     let columns = table(three_regions(), Aspect::Failures).columns;
-    let headings: Vec<String> =
-        columns.iter().map(|it| format!("{}: {}", it.name, it.note)).collect();
+    let headings: Vec<String> = columns
+        .iter()
+        .map(|it| format!("{}: {}", it.name, it.note.replace('\u{a0}', " ")))
+        .collect();
     assert_eq!(
         headings,
         [
@@ -266,6 +268,10 @@ fn copies_have_every_statement_the_premises_and_the_link() {
     assert!(markdown.contains(&tuning.premises()) && markdown.ends_with(&format!("<{link}>\n")));
     let tables: Vec<&str> = markdown.split("\n\n").filter(|block| block.starts_with('|')).collect();
     assert_eq!(tables.len(), 3);
+    for caveat in ["Required: fresh reads, durable writes and", "synchronized clocks", "one token"]
+    {
+        assert!(markdown.contains(caveat), "{caveat}");
+    }
     for (text, aspect) in tables.into_iter().zip(Aspect::VARIANTS) {
         let rows = table(tuning, *aspect).rows;
         assert_eq!(text.lines().count(), 2 + rows.len());

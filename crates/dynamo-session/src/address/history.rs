@@ -12,6 +12,7 @@ use super::location::Location;
 use crate::document::route::Route;
 use crate::overlays::DialogChange;
 use crate::session::{Action, Navigate, Select, Session};
+use crate::tool::Tool;
 
 /// The window whose history it is.
 pub trait Window: Browser {
@@ -202,7 +203,17 @@ fn reduce_if_some(session: Session, action: Option<Action>) -> Session {
 }
 
 fn is_same_place(before: &Session, session: &Session) -> bool {
-    run_of(before) == run_of(session) && section_of(before) == section_of(session)
+    run_of(before) == run_of(session)
+        && section_of(before) == section_of(session)
+        && !replaces_chosen_inputs(before, session)
+}
+
+/// Whether the current cluster has replaced the inputs that the user chose for the advice. Those keep
+/// their entry, so that Back returns to them.
+fn replaces_chosen_inputs(before: &Session, session: &Session) -> bool {
+    let are_chosen =
+        |session: &Session| session.overlays.advice().is_some_and(|page| page.is_chosen);
+    section_of(session) == Some(Tool::Advice) && are_chosen(before) && !are_chosen(session)
 }
 
 fn has_same_route(before: &Session, session: &Session) -> bool {

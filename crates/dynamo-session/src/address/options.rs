@@ -13,13 +13,13 @@ use strum::VariantArray;
 use crate::commands::what_if::WhatIf;
 use crate::commands::what_if::text::WORDS;
 use crate::document::Side;
-use crate::document::route::{Route, part, unknown};
+use crate::document::route::{Route, part};
 use crate::overlays::{Layer, Layers};
 use crate::selection::topic::Topic;
 use crate::session::{Action, Branching, Select, Session, Touring, Transport};
 use crate::tour::chapter::Chapter;
 use crate::trace::stops::script;
-use crate::words::text;
+use crate::words::{text, unknown};
 
 /// The action that selects a live view by its name.
 pub fn view(name: &str) -> Action {

@@ -3,7 +3,7 @@
 use dynamo_lab::tune::{Aspect, Inputs};
 use strum::VariantArray;
 
-use super::route::unknown;
+use crate::words::unknown;
 
 const ASPECT_PARAMETER: &str = "table=";
 

@@ -9,7 +9,7 @@ use crate::document::advice_page::AdvicePage;
 use crate::tool::Tool;
 use crate::tour::chapter::Chapter;
 use crate::tour::examples::{Example, RUNS};
-use crate::words::{link_not_opened, slug, text};
+use crate::words::{link_not_opened, slug, unknown};
 
 const PAGES: [(&str, Tool); 6] = [
     ("lessons", Tool::Lessons),
@@ -49,11 +49,6 @@ pub enum Route {
 /// The value of a parameter.
 pub fn part<'a>(hash: &'a str, name: &str) -> Option<&'a str> {
     hash.split(['#', '&']).find_map(|it| it.strip_prefix(name)?.strip_prefix('='))
-}
-
-/// The error for a name that is not among the known ones.
-pub(crate) fn unknown(kind: &str, name: &str, known: &[&str]) -> String {
-    format!("There is no {kind} “{}”. Choose one of: {}.", text(name), known.join(", "))
 }
 
 impl Route {

@@ -9,9 +9,9 @@ use super::{Aspect, Heading, Table, TableRow, Tone};
 use crate::tune::{Advice, Tuning};
 
 const MARGIN: f64 = 28.0;
-const ROW_HEADING: f64 = 230.0;
+const ROW_HEADING: f64 = 280.0;
 /// The least width of a column. A table with few columns has wider ones.
-const COLUMN: f64 = 220.0;
+const COLUMN: f64 = 260.0;
 const LEAST_WIDTH: f64 = 960.0;
 const GAP: f64 = 6.0;
 const PADDING: f64 = 10.0;
@@ -71,7 +71,7 @@ impl Tuning {
         table.rows.iter().for_each(|row| canvas.row(row));
         canvas.bottom += GAP;
         canvas.paragraph(&table.legend, SMALL);
-        canvas.paragraph(&format!("Simulated: {}", self.latency_model()), SMALL);
+        canvas.paragraph(&format!("Simulated: {}", self.model()), SMALL);
         canvas.paragraph(link, SMALL);
         canvas.finish()
     }

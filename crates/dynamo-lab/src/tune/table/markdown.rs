@@ -6,15 +6,21 @@ use super::{Aspect, Heading, Table, TableCell};
 use crate::tune::{Advice, Tuning};
 
 impl Tuning {
-    /// The advice with its premises, its tables and the `link` that reproduces them.
+    /// The advice with its premises, its tables, its conditions and the `link` that reproduces them.
     pub fn markdown(&self, advice: &Advice, link: &str) -> String {
-        let mut blocks =
-            vec![format!("**{}.** {}", advice.headline, advice.reason), self.premises()];
+        let mut blocks = vec![
+            format!("**{}.** {} {}", advice.headline, advice.reason, self.required_guarantees()),
+            self.premises(),
+        ];
         for aspect in Aspect::VARIANTS {
             let table = self.table(advice, *aspect);
             blocks.extend([table.markdown(), table.legend]);
         }
-        blocks.push(format!("Simulated: {} Source: <{link}>", self.latency_model()));
+        let list =
+            |title: &str, sentences: &[&str]| format!("{title}\n\n- {}", sentences.join("\n- "));
+        blocks.push(list("Conditions:", &advice.conditions));
+        blocks.push(list("Where the model differs:", &advice.differences));
+        blocks.push(format!("Simulated: {} Source: <{link}>", self.description()));
         blocks.join("\n\n") + "\n"
     }
 }

@@ -8,7 +8,9 @@ use crate::health::period::Period;
 use crate::measure::Measure;
 use crate::tune::figures::{self, KINDS, LOST};
 use crate::tune::trial_script::workload_command;
-use crate::tune::{Inputs, NamedFault, Tuning};
+use crate::tune::{Inputs, NamedFault, System, Tuning};
+
+const CASSANDRA_HINTS: &str = "# Any node coordinates, as in Cassandra. One that is no replica keeps a hint, so a healthy cluster has hints too.";
 
 /// A run, and the period of it that its cell counts.
 #[derive(Clone, Debug)]
@@ -56,6 +58,9 @@ impl Tuning {
                 self.schedule.counted_from
             ),
         ];
+        if self.inputs.system == System::Cassandra {
+            script.about.push(CASSANDRA_HINTS.into());
+        }
         // Traffic stops counting a lost write once its client has overwritten it, and the writes of a
         // lost data centre are to keys of the workload.
         let shows_loss = aspect == Aspect::Failures
