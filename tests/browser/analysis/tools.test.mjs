@@ -12,7 +12,7 @@ const IN_HEADER = ["Lessons", "Share"];
 const buttons = (part) => part.getByRole("button").allInnerTexts();
 
 for (const [screen, options] of [["a wide screen", {}], ["a phone", PHONE]]) {
-  journey(`on ${screen} Tools has at most ten entries, and the header's buttons appear once`, { ...FREE, ...options }, async ({ page }) => {
+  journey(`on ${screen} Tools has at most eleven entries, and the header's buttons appear once`, { ...FREE, ...options }, async ({ page }) => {
     await menu(page).click();
     const list = page.locator(".tool-list");
     const entries = ["Faults and partitions", "Settings", "What can go wrong?", "Choose N, R and W", "Log", "Checks", "Laboratory", "Script and files", "Your work", "Help and shortcuts"];
@@ -27,7 +27,7 @@ for (const [screen, options] of [["a wide screen", {}], ["a phone", PHONE]]) {
       dynamo.act("crash n2");
     });
     if (!await list.isVisible()) await menu(page).click();
-    await expect(list.getByRole("listitem")).toHaveText(entries.toSpliced(6, 0, "Branches and comparison"));
+    await expect(list.getByRole("listitem")).toHaveText(entries.toSpliced(7, 0, "Branches and comparison"));
   });
 }
 

@@ -115,8 +115,8 @@ for (const { path, release } of samples("tune-links.txt")) {
     const p99 = new URLSearchParams(hash).get("p99");
     await page.waitForFunction((p99) => [...document.querySelectorAll(".tune input")].some((it) => it.value === p99), p99);
     await hasNoError(page);
-    await page.getByRole("button", { name: "Copy link" }).click();
-    const link = await page.getByLabel("Link with these inputs").inputValue();
+    await page.getByRole("button", { name: "Share", exact: true }).click();
+    const link = await page.getByLabel("Link to this advice").inputValue();
     for (const part of hash.split("&").slice(1)) assert.ok(link.split("&").includes(part), `${part} is not in ${link}`);
   });
 }

@@ -95,6 +95,13 @@ fn a_cell_says_which_requests_fail_and_where() {
 }
 
 #[test]
+fn a_slow_node_is_felt_in_its_data_centre() {
+    let tuning = tuned("nodes=6&names=east,west&percentile=95", 2, Depth::Table);
+    assert_eq!(said(&tuning, Aspect::Latency, NamedFault::SlowNode, 0)[1], "slowest in west");
+    assert_eq!(said(&tuning, Aspect::Latency, NamedFault::Healthy, 0)[1], "");
+}
+
+#[test]
 fn unlike_places_and_kinds_are_not_averaged() {
     let text = "nodes=3&data-centres=3&failure=partition&percentile=95&candidate=3/2/3";
     let tuning = tuned(text, 1, Depth::Advice);

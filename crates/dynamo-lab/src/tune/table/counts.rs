@@ -73,7 +73,11 @@ impl Tuning {
             Aspect::Latency => {
                 let of_kind =
                     |(title, kind)| column(title, move |result| self.latency_counts(result, kind));
-                ["Reads", "Writes"].into_iter().zip(KINDS).map(of_kind).collect()
+                ["Successful reads", "Successful writes"]
+                    .into_iter()
+                    .zip(KINDS)
+                    .map(of_kind)
+                    .collect()
             }
         }
     }
@@ -94,10 +98,10 @@ impl Tuning {
         }
     }
 
-    /// `601 succeeded, median 14 ms (13.6–14.4), p99 21 ms (20–23)`
+    /// `601: median 14 ms (13.6–14.4), p99 21 ms (20–23)`
     fn latency_counts(&self, result: &CellResult, kind: Measure) -> String {
         let successes = result.of(kind);
-        let mut parts = vec![format!("{} succeeded", english::thousands(successes.total()))];
+        let mut parts = Vec::new();
         let tail = (self.percentile_name(), self.inputs.short_percentile());
         for (name, thousandths) in [("median".to_string(), 500), tail] {
             let figure = figures::latency(&successes, thousandths);
@@ -105,6 +109,7 @@ impl Tuning {
                 parts.push(format!("{name} {} ({})", figure.text, figure.uncertainty));
             }
         }
-        parts.join(", ")
+        let count = english::thousands(successes.total());
+        if parts.is_empty() { count } else { format!("{count}: {}", parts.join(", ")) }
     }
 }

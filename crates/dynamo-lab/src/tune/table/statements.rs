@@ -13,7 +13,7 @@ use crate::tune::guarantees::Harms;
 use crate::tune::{NamedFault, Scenario, Trial, TuneInput, Tuning};
 
 const NONE_SEEN: &str = "None seen";
-/// A place is named as the slowest if its median is this many times that of the fastest.
+/// A place is named as the slowest if it takes this many times as long as the fastest.
 const MUCH_SLOWER: f64 = 1.5;
 
 impl Statement {
@@ -157,7 +157,7 @@ impl Tuning {
         let misses_target = self.punctuality(trial) == Punctuality::Misses
             && (is_above_target || !has_unforeseen_failures);
 
-        let mut notes = Vec::from_iter(slowest_place(trial, groups));
+        let mut notes = Vec::from_iter(slowest_place(trial, percentile, groups));
         if misses_target {
             // The target can apply at a higher percentile than the cell shows.
             notes.push(format!("p{} misses the target", self.inputs.text(TuneInput::Percentile)));
@@ -191,14 +191,18 @@ fn joined(note: String, clauses: impl Iterator<Item = String>) -> String {
 }
 
 /// `slowest in eu-west`, if the clients of some places wait much longer than others.
-fn slowest_place(trial: &Trial, groups: &[ClientGroup]) -> Option<String> {
+fn slowest_place(trial: &Trial, percentile: u64, groups: &[ClientGroup]) -> Option<String> {
+    let is_slow_at = |place: usize, kind: Measure, thousandths: u64| {
+        let time = |result: &CellResult| result.of(kind).estimate(thousandths)?.value;
+        let fastest = trial.groups.iter().filter_map(time).min();
+        let times = time(&trial.groups[place]).zip(fastest);
+        times.is_some_and(|(own, fastest)| own as f64 > MUCH_SLOWER * fastest as f64)
+    };
+    // A place often has too few requests for the percentile, so its median counts too.
     let is_slow = |place: &usize| {
-        KINDS.into_iter().any(|kind| {
-            let median = |result: &CellResult| result.of(kind).estimate(500)?.value;
-            let fastest = trial.groups.iter().filter_map(median).min();
-            let medians = median(&trial.groups[*place]).zip(fastest);
-            medians.is_some_and(|(own, fastest)| own as f64 > MUCH_SLOWER * fastest as f64)
-        })
+        let is_slow_in =
+            |kind| is_slow_at(*place, kind, 500) || is_slow_at(*place, kind, percentile);
+        KINDS.into_iter().any(is_slow_in)
     };
     let places: Vec<usize> = (0..trial.groups.len()).filter(is_slow).collect();
     let is_some_but_not_all = !places.is_empty() && places.len() < groups.len();
