@@ -70,7 +70,9 @@ pub(super) fn Answer(props: &AnswerProps) -> Html {
         let controls = controls.clone();
         Callback::from(move |(trial, aspect)| {
             let sample = tuning.borrow().sample(trial, aspect);
-            sample.into_iter().for_each(|sample| controls.watch(sample));
+            if let Some(sample) = sample {
+                controls.watch(sample);
+            }
         })
     };
     let on_add = {

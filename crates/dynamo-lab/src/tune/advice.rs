@@ -194,7 +194,10 @@ impl Tuning {
         let serving = format!("availability {during}");
         let others = [(Requirement::Failure, &*serving), (Requirement::Target, &*in_time)];
         let names = GUARANTEES.into_iter().chain(others);
-        let names: Vec<&str> = names.filter(|it| unmet.has(it.0)).map(|it| it.1).collect();
+        let names: Vec<&str> = names
+            .filter(|(requirement, _)| unmet.has(*requirement))
+            .map(|(_, name)| name)
+            .collect();
         let names = english::listed(&names);
         let (headline, mut reason) = match picks[0].role {
             Role::KeepsData => (
